@@ -60,7 +60,7 @@ export async function mergeEarlierUploads(
       const leaver = leavers.find(({ uploads }) => uploads.some((its) => isSameUpload(its, one)));
       if (!hasWork && !leaver) continue;
       const isLeftBehind = leaver?.group !== undefined && !present.has(one.key + one.name);
-      if (one.files.length === 0 || attempts.some(({ key }) => key === one.key)) continue;
+      if (one.files.length === 0 || isCurrent(one, attempts, earlier)) continue;
       // An upload that is still among the submissions has turned out to be someone else's.
       const isReplaced = relation === 'another' && !present.has(one.key + one.name);
       const isHidden = attempts.some(
@@ -78,6 +78,18 @@ export async function mergeEarlierUploads(
     merged.push({ ...learner, attempts: interleave(kept, attempts) });
   }
   return merged;
+}
+
+/** An upload may have a new name, but a teammate's known copy of it doesn't stand in for it. */
+function isCurrent(
+  upload: UploadRecord,
+  attempts: readonly LoadedAttempt[],
+  earlier: readonly UploadRecord[],
+): boolean {
+  const copies = earlier.filter(({ key, name }) => key === upload.key && name !== upload.name);
+  return attempts.some(
+    ({ key, name }) => key === upload.key && !copies.some((copy) => copy.name === name),
+  );
 }
 
 function isSameUpload(a: UploadRecord, b: UploadRecord): boolean {

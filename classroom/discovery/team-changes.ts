@@ -22,18 +22,19 @@ export function listTeamUploads(
   return team.some(hasMoved) ? distinct.sort((a, b) => getSeenMs(a) - getSeenMs(b)) : distinct;
 }
 
-/** Narrows down those who shared an upload: by its name, by who hands in work, and by who stayed. */
+/** Narrows down those who shared an upload: by its uploader or name, by who hands in work, and by who stayed. */
 function listAuthors(
   upload: UploadRecord,
   learners: readonly LearnerSubmissions[],
 ): LearnerSubmissions[] {
-  const sharers = learners.filter(({ history }) =>
-    history?.uploads.some((one) => one.key === upload.key && one.name === upload.name),
-  );
+  const findRecord = ({ history }: LearnerSubmissions) =>
+    history?.uploads.find((one) => one.key === upload.key && one.name === upload.name);
+  const sharers = learners.filter(findRecord);
   if (!sharers.some(hasMoved)) return sharers;
   const findNamed = createDocumentOwnerFinder(sharers.map((one) => ({ ...one, submissions: [] })));
   const named = findNamed(upload.name, false);
   const clues: ((one: LearnerSubmissions) => boolean)[] = [
+    (one) => Boolean(findRecord(one)?.isOwn),
     (one) => named.some(({ person }) => person === one.person),
     (one) => !hasMoved(one) && joinTeamName(upload.name).includes(joinTeamName(one.person.group)),
     // An entry that's named after a team counts as every member's own.

@@ -99,8 +99,9 @@ export async function saveUploadHistory(
   earlier: UploadHistory,
 ): Promise<void> {
   await followRenumbering(data, learners);
-  const stored = learners.map(({ person: { id }, attempts, claim }): LearnerHistory => {
-    return { version: 1, id, claim, uploads: attempts.map(toRecord) };
+  const stored = learners.map((learner): LearnerHistory => {
+    const uploads = learner.attempts.map((one) => toRecord(one, learner));
+    return { version: 1, id: learner.person.id, claim: learner.claim, uploads };
   });
   // A student who was removed from the roster by mistake gets their uploads back.
   const ids = new Set(stored.map(({ id }) => id));
@@ -134,15 +135,27 @@ async function followRenumbering(
   }
 }
 
-function toRecord(attempt: LoadedAttempt): UploadRecord {
+function toRecord(attempt: LoadedAttempt, learner: LearnerSubmissions): UploadRecord {
   const { tree, files } = attempt.contents;
   return {
     ...attempt,
     key: getUploadKey(attempt),
     number: attempt.number!,
+    isOwn: isOwn(attempt, learner) || undefined,
     tree,
     files: [...files],
   };
+}
+
+function isOwn(
+  attempt: LoadedAttempt,
+  { ownSubmissions = [], history }: LearnerSubmissions,
+): boolean {
+  if (attempt.origin === 'kept')
+    return Boolean(
+      history?.uploads.find(({ key, name }) => key === attempt.key && name === attempt.name)?.isOwn,
+    );
+  return ownSubmissions.some(({ attempts }) => attempts.some(({ path }) => path === attempt.path));
 }
 
 /** Turns a stored upload into an attempt. Throws ClassInputError if its files were deleted. */

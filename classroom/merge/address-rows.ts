@@ -10,12 +10,12 @@ export function hasHolders({ team, entries = [] }: TeamAttribution, teams: Teams
   return Boolean(team) && entries.some((entry) => teams.listHolders(entry).length > 0);
 }
 
-/** Creates the function that addresses one side's log. `allRows` has the rows of both sides. */
+/** Creates the function that addresses one side's log. `logs` has both sides' logs. */
 export function createAddresser(
   teams: Teams,
-  allRows: readonly Adjustment[],
+  logs: readonly (readonly Adjustment[])[],
 ): (log: readonly Adjustment[]) => Adjustment[] {
-  const own = new Set(allRows.filter((row) => !('team' in row && row.team)).map(getSubject));
+  const own = new Set(logs.flatMap(listOwnSubjects));
   return (log) => {
     const shared = shareWithTeams<Adjustment & TeamAttribution>(log, teams);
     const leavers = groupBy(
@@ -33,6 +33,23 @@ export function createAddresser(
       return [{ ...row, team: { ...row.team, members } }];
     });
   };
+}
+
+/** Makes a team's row replace whatever else the team has, as if it were made today. */
+export function coverPresentWork(row: Adjustment, teams: Teams): Adjustment {
+  if (!('team' in row && row.team && row.entries)) return row;
+  return { ...row, entries: [...new Set([...row.entries, ...teams.listEntries(row.learner)])] };
+}
+
+/** Lists where a student has a value of their own, which no change for their team has replaced. */
+function listOwnSubjects(log: readonly Adjustment[]): string[] {
+  const isOwn = (row: Adjustment) => !('team' in row && row.team);
+  const latest = new Map(
+    log
+      .filter((row) => isOwn(row) || (row.table === 'overrides' && !row.group))
+      .map((row) => [getSubject(row), row]),
+  );
+  return [...latest].flatMap(([subject, row]) => (isOwn(row) ? subject : []));
 }
 
 function getSubject(row: Adjustment): string {

@@ -10,7 +10,7 @@ import { getAuthorName } from '../store/author.ts';
 import type { Fact } from '../store/fact-schemas.ts';
 import { shareStore } from '../store/open-store.ts';
 import { replayAdditions } from './additions.ts';
-import { createAddresser } from './address-rows.ts';
+import { coverPresentWork, createAddresser } from './address-rows.ts';
 import { type ClassPair, pairClasses, translateRows } from './class-pair.ts';
 import { type ClassSnapshot, formatStudent } from './class-snapshot.ts';
 import { importCommentedFiles } from './commented-jobs.ts';
@@ -75,7 +75,7 @@ export class ClassMerge {
     const pair = await pairClasses(this.course, this.copy);
     const myRows = pair.mine.log;
     const translated = translateRows(pair);
-    const address = createAddresser(pair.mine.teams, [...myRows, ...translated.rows]);
+    const address = createAddresser(pair.mine.teams, [myRows, translated.rows]);
     const mine = await readEntries(address(myRows), pair.mine, this.copy);
     const theirs = await readEntries(address(translated.rows), pair.mine, this.copy);
     const merge = mergeLogs(
@@ -91,7 +91,19 @@ export class ClassMerge {
       ...merge.added,
       ...settlements.map((entry) => ({ ...entry, row: { ...entry.row, ...attribution } })),
     ];
-    const rows = replayAdditions(myRows, entries);
+    // The loser of a conflict may be about another of the team's uploads.
+    const disputed = new Set(
+      merge.settled.flatMap(({ theirs }) => theirs.map((one) => one.subject)),
+    );
+    const winners = listLatest(entries).filter(({ subject }) => disputed.has(subject));
+    const rows = replayAdditions(
+      myRows,
+      entries.map((entry) =>
+        winners.includes(entry)
+          ? { ...entry, row: coverPresentWork(entry.row, pair.mine.teams) }
+          : entry,
+      ),
+    );
     const theirIds = new Set(theirs.map(({ id }) => id));
     const unsent = listLatest([...mine, ...entries]).filter(({ id }) => !theirIds.has(id));
     this.#plan = { ...merge, rows, unsent, skipped: translated.skipped, version: myRows.length };

@@ -27,7 +27,18 @@ export function askAboutRivalPoints(
     const isBonus = percent === null ? points! > (getWorth(override, rules) ?? 100) : percent > 100;
     return formatOverrideCommand(override, percent === null ? `${points}` : `${percent}%`, isBonus);
   };
-  return groupTeammates(rivals, learners).map(({ rows, students }) => ({
+  // `--team` would replace the own points of a teammate who isn't asked.
+  const choices = groupTeammates(rivals, learners).flatMap(({ rows, students }) => {
+    const { group } = students[0]!;
+    const isWholeTeam =
+      !group || learners.every((one) => one.group !== group || students.includes(one));
+    if (isWholeTeam) return [{ rows, students }];
+    return students.map((one) => ({
+      rows: rows.map((row) => ({ ...row, learner: one.id })),
+      students: [one],
+    }));
+  });
+  return choices.map(({ rows, students }) => ({
     about: 'points',
     exercises: [rows[0]!.exercise],
     ...describeChoice(

@@ -74,7 +74,8 @@ export function describeWork(
 
 /**
  * Creates a function that carries an adjustment over from one state of a class to another, in
- * which entries may have other names, students other ids, and a team its first work.
+ * which entries may have other names, students other ids, and a team new work. Work that a
+ * newcomer brings along isn't new, or they would take the adjustment with them when they leave.
  */
 export function createTranslator(
   before: Teams,
@@ -82,17 +83,25 @@ export function createTranslator(
   getId: (id: string) => string,
 ): <Row extends TeamAttribution>(row: Row) => Row {
   const renames = before.findRenames(after);
-  const translate = (stored: readonly string[]): string[] => {
-    const entries = stored.flatMap((entry) => renames.get(entry) ?? entry);
+  const newWork = before.listNewWork(after);
+  const translate = (row: TeamAttribution): string[] => {
+    const entries = row.entries!.flatMap((entry) => renames.get(entry) ?? entry);
     const held = entries.find((entry) => after.listHolders(entry).length > 0);
     if (held === undefined) return entries;
-    const current = after.listEntries(after.listHolders(held)[0]!);
-    if (!isWork(held)) return current;
-    return [...entries.filter(isWork), ...current.filter((entry) => !isWork(entry))];
+    const listCurrent = (entry: string) => after.listEntries(after.listHolders(entry)[0]!);
+    const followed = listFollowed({ ...row, entries }, after);
+    const takesNewWork = !isWork(held) || 'extension' in row;
+    const added = takesNewWork
+      ? followed.flatMap(listCurrent).filter((one) => newWork.includes(one))
+      : [];
+    const names = listCurrent(held).filter((entry) => !isWork(entry));
+    return [...new Set([...entries.filter(isWork), ...added, ...names])];
   };
+  // Looking for a student who dropped the class earlier would find whoever has their work.
+  const translateId = (id: string) => (before.has(id) ? getId(id) : id);
   return (row) => ({
     ...row,
-    ...(row.team && { team: { ...row.team, members: row.team.members.map(getId) } }),
-    ...(row.entries && { entries: translate(row.entries) }),
+    ...(row.team && { team: { ...row.team, members: row.team.members.map(translateId) } }),
+    ...(row.entries && { entries: translate(row) }),
   });
 }

@@ -148,6 +148,15 @@ export class Teams {
     return renames;
   }
 
+  /** Lists the entries in `next` that have an upload which no one had before. */
+  listNewWork(next: Teams): string[] {
+    const renamed = [...this.findRenames(next).values()].flat();
+    return [...next.#contents].flatMap(([entry, keys]) => {
+      const isNew = keys.some((key) => !this.#contents.get(entry)?.includes(key));
+      return isWork(entry) && isNew && !renamed.includes(entry) ? entry : [];
+    });
+  }
+
   #formatMembers(id: string): string {
     return this.get(id)!.members.toSorted().join(' + ');
   }

@@ -25,6 +25,8 @@ const UploadRecordSchema = v.object({
   relativePath: v.string(),
   upload: v.string(),
   origin: v.optional(v.picklist(['kept', 'added', 'commit'])),
+  /** Set if it came under this student's name, rather than only a teammate's. */
+  isOwn: v.optional(v.boolean()),
   tree: v.string(),
   /** The path and the hash of each file. */
   files: listOf(pairOf(v.string())),

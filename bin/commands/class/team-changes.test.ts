@@ -123,6 +123,31 @@ describe("a team's marks", () => {
     expect(await readDays()).toEqual([0, 0, 0, 0, 3, 0]);
   });
 
+  it("stay with a team without work, not with a visitor's work", async () => {
+    await run('extend', 'green', '3d');
+    await changeTeams('Red Red Green Blue Green -');
+    await run('grade', '--answer', 'roster=previous');
+    expect(await readDays()).toEqual([0, 0, 0, 0, 3, 0]);
+  });
+
+  it('include an extension for what a member hands in afterwards', async () => {
+    await run('extend', 'red', '3d');
+    writeFiles(folder, { [`in/Ben Brandt/${exercise}.ts`]: code('Ben') });
+    await run('grade', '--groups', 'teams');
+    await changeTeams('Red - Blue Blue Green -');
+    expect(await readDays()).toEqual([3, 3, 0, 0, 0, 0]);
+  });
+
+  it("stay with a newcomer who alone has the work under a dropout's id", async () => {
+    renameSync(join(folder, 'in/Ada Abel'), join(folder, 'in/1001'));
+    await run('grade');
+    await setPoints('red', '7');
+    await changeTeams('Red Red Blue Blue Green Red');
+    await changeTeams('x Red Blue Blue Green Red');
+    await changeTeams('x - Blue Blue Green Red');
+    expect(await readTotals()).toEqual([0, 0, 0, 0, 7]);
+  });
+
   it("don't replace a newcomer's own points or longer extension", async () => {
     await setPoints('flo', '3');
     await run('extend', 'flo', '5d');
@@ -145,6 +170,15 @@ describe("a team's marks", () => {
     const [, command] = /class override (\S+ \S+ 4 .*) --out/.exec(out)!;
     await run('override', ...command!.split(' '));
     expect(await readTotals()).toEqual([4, 4, 4, 4, 0, 0]);
+  });
+
+  it("can be chosen without losing a teammate's own points", async () => {
+    await markBoth();
+    await setPoints('di', '3');
+    const { out } = await changeTeams('Red Red Red Red Green -');
+    for (const [, command] of out.matchAll(/class override (\S+ \S+ 4 .*) --out/g))
+      await run('override', ...command!.split(' '));
+    expect(await readTotals()).toEqual([4, 4, 4, 3, 0, 0]);
   });
 
   it('stay with students who get new ids', async () => {
@@ -172,6 +206,25 @@ describe('a merge', () => {
     expect((await run('merge', 'kim')).out).toContain('Nothing new');
     await changeTeams(firstTeams);
     expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 3]);
+  });
+
+  it('settles a conflict for good when the team has gained other work', async () => {
+    await markCopy('red', '7');
+    await changeTeams('Red Red Red Red Green -');
+    await run('attempt', 'ada', /Attempt (\d) is "Cy/.exec((await run('attempt', 'ada')).out)![1]!);
+    await setPoints('ada', '5', '--team');
+    await run('merge', 'kim', '--keep', 'theirs');
+    expect(await readTotals()).toEqual([7, 7, 7, 7, 0, 0]);
+  });
+
+  it("takes a settled conflict back to a leaver whose own points the team's replaced", async () => {
+    await setPoints('ben', '3');
+    await runIn('kim', 'merge', 'week-1');
+    await setPoints('red', '5');
+    await markCopy('red', '7');
+    await changeTeams('Red - Blue Blue Green -');
+    await run('merge', 'kim', '--keep', 'mine');
+    expect((await runIn('kim', 'merge', 'week-1')).out).not.toContain('conflict');
   });
 
   it('finds a conflict about one piece of work, whoever had it', async () => {
@@ -222,6 +275,42 @@ describe('the work of a member who drops the class', () => {
     await dropAda();
     await run('grade');
     expect((await countAttempts())[0]).toBe(2);
+  });
+});
+
+describe('an upload that its author has replaced', () => {
+  async function download(zip: string, files: Record<string, string>) {
+    await writeZip(join(folder, zip), { [`Cy Cole/${exercise}.ts`]: code('Cy'), ...files });
+    await run('grade', zip, '--groups', 'teams');
+  }
+  const listAttempts = async (name: string) => (await run('attempt', name)).out;
+
+  it('goes with them although its name says nothing', async () => {
+    const upload = (zip: string, ada: number, ben: number) => {
+      const entries = Object.entries({ 'Ada Abel': ada, 'Ben Brandt': ben });
+      const metadata = entries.map(
+        ([name, id]) => `submission_${id}:\n  :submitters:\n  - :name: ${name}\n`,
+      );
+      const files = entries.map(([, id]) => [`submission_${id}/${exercise}.ts`, code(`${id}`)]);
+      return download(zip, {
+        ...Object.fromEntries(files),
+        'submission_metadata.yml': metadata.join(''),
+      });
+    };
+    await upload('first.zip', 501, 502);
+    await upload('second.zip', 503, 504);
+    await changeTeams('Red - Blue Blue Green -');
+    expect((await listAttempts('ben')).match(/submission_\d+/g)).toEqual([
+      'submission_502',
+      'submission_504',
+    ]);
+  });
+
+  it('remains an attempt although a teammate handed in the same files', async () => {
+    const bens = { [`Ben Brandt/${exercise}.ts`]: code('Ada') };
+    await download('first.zip', { ...bens, [`Ada Abel/${exercise}.ts`]: code('Ada') });
+    await download('second.zip', { ...bens, [`Ada Abel/${exercise}.ts`]: code('Ada again') });
+    expect((await readRows())[0]!.cells[0]!.attempts).toBe(3);
   });
 });
 

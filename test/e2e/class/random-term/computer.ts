@@ -57,11 +57,17 @@ export class Computer {
     const now = new Map<string, unknown>();
     for (const { first } of this.students) {
       const row = rows.find(({ learner }) => learner.inRoster && learner.name.includes(first));
-      now.set(first, row && (row.excused ? 'excused' : row.undecided > 0 ? 'held' : row.total));
+      // A student who isn't in the class has no grade to change.
+      if (row) now.set(first, row.excused ? 'excused' : row.undecided > 0 ? 'held' : row.total);
     }
     const before = this.#grades.get(out) ?? now;
     this.#grades.set(out, now);
     return [...now.keys()].filter((first) => before.get(first) !== now.get(first));
+  }
+
+  /** Call this after replacing a folder. */
+  forget(out: string): void {
+    this.#grades.delete(out);
   }
 
   /** Checks a week that's up to date. A grade may wait for an answer, but may never be wrong. */

@@ -1,7 +1,9 @@
 import { Assistant } from './assistant.ts';
 import { type Code, dayMs, type Student, type Upload, type Week } from './school.ts';
-import type { Teacher } from './teacher.ts';
+import type { Teacher, Unit } from './teacher.ts';
+import { hasTeammate, teamEvents } from './team-events.ts';
 import { getTruePercent, listWork } from './true-grades.ts';
+import { followUpload, listMarks } from './true-marks.ts';
 
 /** The term, and the week and student that an event is about. */
 export interface Turn {
@@ -13,22 +15,22 @@ export interface Turn {
   pick<const T>(items: readonly T[]): T;
 }
 
-type Condition = (week: Week, student: Student) => boolean;
+export type Condition = (week: Week, student: Student) => boolean;
 
-interface TermEvent {
+export interface TermEvent {
   /** The event only happens where all of these hold, so that it can affect a grade. */
   readonly needs?: readonly Condition[];
   play(turn: Turn): unknown;
 }
 
-const hasTeammate: Condition = (week, student) => week.getTeam(student).length > 1;
 const hasWork: Condition = (week, student) => listWork(week, student).length > 0;
 const hasPoints: Condition = (week, student) => getTruePercent(week, student) > 0;
-const isUnmarked: Condition = (week, student) => !week.marks.has(student);
+const isUnmarked: Condition = (week, student) => listMarks(week, student).length === 0;
 const isPenalizable: Condition = (_, student) => !student.hasDoctorsNote;
 
 /** Everything that can happen in a term. */
 export const events = {
+  ...teamEvents,
   upload: { play: (turn) => submit(turn) },
   'upload and download': { play: (turn) => submitAndCheck(turn, writeCode(turn)) },
   download: { play: ({ teacher, week }) => teacher.download(week) },
@@ -79,11 +81,6 @@ export const events = {
     },
   },
   'email a stub': { needs: [hasPoints, isUnmarked], play: (turn) => email(turn, null) },
-  'change teams': { play: changeTeams },
-  'leave a marked team': {
-    needs: [hasTeammate, (week, student) => !!week.marks.get(student)?.team],
-    play: changeTeams,
-  },
   'extend in the roster': {
     async play({ teacher, weeks, week, student, pick }) {
       const isPenalized = (one: Student) => weeks.some((each) => getTruePercent(each, one) % 100);
@@ -97,7 +94,7 @@ export const events = {
       week.writeAssignment();
     },
   },
-  'change the worth': { needs: [(week) => week.marks.size > 0], play: changeWorth },
+  'change the worth': { needs: [(week, student) => !isUnmarked(week, student)], play: changeWorth },
   'switch rosters': {
     needs: [(week) => !week.school.sharesRoster],
     play({ week }) {
@@ -127,8 +124,12 @@ export const events = {
   'give points': { needs: [hasWork], play: (turn) => override(turn, 'points') },
   'give a percentage': { needs: [hasWork], play: (turn) => override(turn, 'percent') },
   'mark the team': {
-    needs: [hasTeammate, hasWork],
-    play: (turn) => override(turn, turn.pick(['points', 'percent']), '--team'),
+    needs: [hasTeammate],
+    play: markTeam,
+  },
+  'mark another team': {
+    needs: [hasTeammate, (week, student) => week.marks.listHeld(student).length === 0],
+    play: markTeam,
   },
   'the assistant marks': { needs: [hasWork], play: markCopy },
   'both mark': {
@@ -194,9 +195,11 @@ export function submit(turn: Turn, code: Code | null = writeCode(turn), isEmaile
     isEmailed,
   };
   week.uploads.push(upload);
+  if (code) followUpload(week, student);
   if (week.school.platform === 'git' && !isEmailed) week.commit(upload);
   const time = new Date(week.nowMs).toISOString();
   teacher.computer.log.push(`${student.first} submits ${JSON.stringify(code)} at ${time}`);
+  week.nowMs += 10 * 60_000;
   return upload;
 }
 
@@ -213,7 +216,7 @@ async function submitAndCheck(turn: Turn, code: Code | null) {
 async function email(turn: Turn, code: Code | null) {
   const { teacher, week, student } = turn;
   const upload = submit(turn, code, true);
-  const options = ['--submitted', new Date(week.nowMs).toISOString()];
+  const options = ['--submitted', new Date(upload.submittedMs).toISOString()];
   await teacher.adjust(week, 'add', student, week.pack(upload), ...options);
 }
 
@@ -224,17 +227,6 @@ function passDeadline(week: Week) {
 function toTeammate(turn: Turn): Turn {
   const { week, student, pick } = turn;
   return { ...turn, student: pick(week.getTeam(student).filter((one) => one !== student)) };
-}
-
-/** The student joins someone outside their team, or goes on alone. */
-async function changeTeams({ teacher, week, student, pick }: Turn) {
-  const team = week.getTeam(student);
-  // Following a teammate who has left would only be a new name for the same team.
-  const hosts = week.students.filter((one) => !team.includes(one) && !week.movers.has(one));
-  week.movers.add(student);
-  week.move(student, pick(team.length > 1 ? [...hosts, undefined] : hosts));
-  await teacher.applyRoster(week);
-  await teacher.checkExport(week);
 }
 
 async function changeWorth({ teacher, week, pick }: Turn) {
@@ -258,18 +250,16 @@ function rename({ teacher, weeks, week, student }: Turn) {
   for (const each of weeks) each.writeRoster();
 }
 
-async function override(turn: Turn, unit: 'points' | 'percent', ...flags: '--team'[]) {
-  const { teacher, assistants, week, student, pick } = turn;
-  const isForTeam = flags.length > 0;
-  const mark = { percent: pick([30, 60]), team: isForTeam ? week.teams.get(student) : undefined };
+async function override({ teacher, week, student, pick }: Turn, unit: Unit) {
   // The class can only tell which work is marked if it has that work.
   await teacher.catchUp(week);
-  for (const each of isForTeam ? week.getTeam(student) : [student]) {
-    week.marks.set(each, mark);
-    assistants.get(week)?.overruled.add(each);
-  }
-  const value = unit === 'percent' ? `${mark.percent}%` : `${(mark.percent * week.worth) / 100}`;
-  await teacher.override(week, student, value, ...flags);
+  await teacher.mark(week, student, pick([30, 60]), unit);
+}
+
+async function markTeam({ teacher, week, student, pick }: Turn) {
+  await teacher.catchUp(week);
+  const unused = [20, 30, 60].filter((value) => value !== week.marks.toTeams.at(-1)?.value);
+  await teacher.markTeam(week, student, pick(unused), pick(['points', 'percent']));
 }
 
 async function markCopy({ teacher, assistants, week, student, pick }: Turn) {

@@ -1,7 +1,7 @@
 // A model-based test of whole terms. Random events change the truth, and a teacher grades as the
 // manual says. Whenever a command exits with 1, the teacher follows its advice. The term must end
 // with the true grades, and no command may change an unrelated grade on the way. TERM_SEEDS selects
-// other seeds, such as `7` or `1-100`.
+// other seeds, such as `7` or `1-100`. Each seed plays two terms, one of them all about teams.
 import { expect, it, onTestFailed } from 'vitest';
 import { createTempDir } from '../../../../learner/testing/temporary-course.ts';
 import { seededRandom } from '../../../../libraries/kit/random.ts';
@@ -21,18 +21,18 @@ import {
 } from './events.ts';
 import { dayMs, type School, type Student, Week } from './school.ts';
 import { Teacher } from './teacher.ts';
+import { teamEvents } from './team-events.ts';
 import { getTrueTermGrade } from './true-grades.ts';
 
 reuseGradings();
 
-const eventNames = Object.keys(events) as EventName[];
-
+type Step = EventName | 'any' | 'any about teams';
 type Term = Omit<Turn, 'week' | 'student'>;
 
 /** The seeds from 1 to this one always run, and must find an occasion for the whole script. */
 const sampleSize = 3;
-/** Every term's events. The order gives the later ones something to get wrong. */
-const script: (EventName | 'any')[] = [
+/** A term's events. The order gives the later ones something to get wrong. */
+const mixedScript: Step[] = [
   'a teammate uploads the same code late',
   'rename a team member and regrade',
   "late work with a doctor's note",
@@ -51,6 +51,21 @@ const script: (EventName | 'any')[] = [
   'any',
   'any',
   'any',
+];
+
+const teamScript: Step[] = [
+  'form a team',
+  'extend for the team',
+  'any about teams',
+  'upload and download',
+  'mark the team',
+  'give points',
+  'mark another team',
+  'any about teams',
+  'the assistant marks a team that has changed',
+  "a team's uploader drops the class",
+  'any about teams',
+  'any about teams',
 ];
 
 /** Any eight seeds in a row have each platform with and without a shared roster. */
@@ -93,7 +108,8 @@ async function startWeek(term: Term, week: Week): Promise<void> {
   const { teacher, pick } = term;
   const uploaders = week.students.filter(({ first }) => first !== 'Emil');
   const partners = uploaders.filter(({ hasDoctorsNote }) => week.number > 1 || !hasDoctorsNote);
-  week.move(week.students.find((one) => !uploaders.includes(one))!, pick(partners));
+  const emil = week.students.find((one) => !uploaders.includes(one))!;
+  week.move([emil, pick(partners)], week.createTeam());
   if (pick([true, false])) await teacher.extend(week, pick(week.students.slice(2)), pick([1, 3]));
   for (const student of uploaders.slice(pick([0, 1]))) {
     const turn = { ...term, week, student };
@@ -113,12 +129,17 @@ async function startWeek(term: Term, week: Week): Promise<void> {
 }
 
 /** Plays the script, and returns the events that had no occasion. */
-async function playScript(term: Term): Promise<EventName[]> {
+async function playScript(term: Term, script: readonly Step[]): Promise<EventName[]> {
   const { teacher, weeks, pick } = term;
   const isPossible = (name: EventName) => listOccasions(name, weeks).length > 0;
   const skipped: EventName[] = [];
   for (const step of script) {
-    const name = step === 'any' ? pick(eventNames.filter(isPossible)) : step;
+    const name =
+      step === 'any' || step === 'any about teams'
+        ? pick(
+            (Object.keys(step === 'any' ? events : teamEvents) as EventName[]).filter(isPossible),
+          )
+        : step;
     if (!isPossible(name)) {
       skipped.push(name);
       continue;
@@ -132,35 +153,48 @@ async function playScript(term: Term): Promise<EventName[]> {
   return skipped;
 }
 
+/** Plays a term, checks its grades, and returns the events that had no occasion. */
+async function playTerm(seed: number, script: readonly Step[], weekNumbers: readonly number[]) {
+  const random = seededRandom(seed);
+  const pick: Turn['pick'] = (items) => items[random.intn(items.length)]!;
+  const school = createSchool(seed);
+  const students = createStudents();
+  const computer = new Computer(school.dir, students);
+  onTestFailed(() => console.log(computer.log.join('\n')));
+  const teacher = new Teacher(computer, students);
+  const weeks = weekNumbers.map((number) => new Week(school, number));
+  const term = { teacher, weeks, pick, assistants: new Map<Week, Assistant>() };
+
+  for (const week of weeks) {
+    const enrolled = students.filter(({ firstWeek }) => firstWeek <= week.number);
+    school.students.push(...enrolled.filter((one) => !school.students.includes(one)));
+    await startWeek(term, week);
+  }
+  const skipped = await playScript(term, script);
+  for (const week of weeks) await teacher.catchUp(week);
+  for (const assistant of term.assistants.values()) await assistant.merge(pick(['mine', 'theirs']));
+
+  const rows = await teacher.finishTerm(weeks);
+  const grades = rows.map(({ name, total }) => [
+    students.find(({ first }) => name.includes(first))?.first,
+    total,
+  ]);
+  const remaining = students.filter((one) => school.students.includes(one));
+  expect(grades.sort()).toEqual(remaining.map((one) => [one.first, getTrueTermGrade(weeks, one)]));
+  return skipped;
+}
+
 // Any four seeds in a row cover every platform.
-for (const [seed, options] of splitCases(listSeeds('TERM_SEEDS', '1-12'), sampleSize))
+const seeds = listSeeds('TERM_SEEDS', '1-12');
+
+for (const [seed, options] of splitCases(seeds, sampleSize))
   it(`ends a term with the true grades, with seed ${seed}`, options, async () => {
-    const random = seededRandom(seed);
-    const pick: Turn['pick'] = (items) => items[random.intn(items.length)]!;
-    const school = createSchool(seed);
-    const students = createStudents();
-    const computer = new Computer(school.dir, students);
-    onTestFailed(() => console.log(computer.log.join('\n')));
-    const teacher = new Teacher(computer, students);
-    const weeks = [1, 2].map((number) => new Week(school, number));
-    const term = { teacher, weeks, pick, assistants: new Map<Week, Assistant>() };
-
-    for (const week of weeks) {
-      school.students.push(...students.filter(({ firstWeek }) => firstWeek === week.number));
-      await startWeek(term, week);
-    }
-    const skipped = await playScript(term);
+    const skipped = await playTerm(seed, mixedScript, [1, 2]);
     if (seed <= sampleSize) expect(skipped).toEqual([]);
-    for (const week of weeks) await teacher.catchUp(week);
-    for (const assistant of term.assistants.values())
-      await assistant.merge(pick(['mine', 'theirs']));
+  });
 
-    const rows = await teacher.finishTerm(weeks);
-    const grades = rows.map(({ name, total }) => [
-      students.find(({ first }) => name.includes(first))?.first,
-      total,
-    ]);
-    expect(grades.sort()).toEqual(
-      students.map((each) => [each.first, getTrueTermGrade(weeks, each)]),
-    );
+for (const [seed, options] of splitCases(seeds, 1))
+  it(`ends a week of changing teams with the true grades, with seed ${seed}`, options, async () => {
+    const skipped = await playTerm(seed, teamScript, [2]);
+    if (seed === 1) expect(skipped).toEqual([]);
   });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { git, writeFiles } from '../../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../../grader/index.ts';
+import { type Grant, Grants } from './true-marks.ts';
 
 export const dayMs = 24 * 3_600_000;
 export const exercise = 'start/warm-up';
@@ -31,11 +32,8 @@ export interface Code {
   readonly version: number;
 }
 
-/** Manual points. */
-export interface Mark {
-  readonly percent: number;
-  /** The team that they were given to, if any. */
-  readonly team?: string | undefined;
+export interface Team {
+  name: string;
 }
 
 export interface Upload {
@@ -56,7 +54,7 @@ export interface School {
   readonly attempts: 'last' | 'best';
   /** Whether one roster file serves every week. */
   readonly sharesRoster: boolean;
-  /** Those who have joined so far. */
+  /** Those who have joined so far, and haven't dropped the class. */
   readonly students: Student[];
   renames: number;
 }
@@ -64,15 +62,12 @@ export interface School {
 /** One assignment, with a penalty of 10% for each day late. */
 export class Week {
   readonly uploads: Upload[] = [];
-  readonly marks = new Map<Student, Mark>();
-  readonly ownDays = new Map<Student, number>();
-  /** The extension that a student got as a member of their team. */
-  readonly teamDays = new Map<Student, number>();
-  readonly teams = new Map<Student, string>();
-  /** The students who have changed teams. */
-  readonly movers = new Set<Student>();
+  readonly marks: Grants = new Grants(this);
+  readonly extensions: Grants = new Grants(this);
+  /** A student who drops the class stays in here, because their team keeps their work. */
+  teams = new Map<Student, Team | undefined>();
+  #teamCount = 0;
   readonly #downloaded = new Set<Upload>();
-  readonly #unusedTeamNames = ['Quorum', 'Raft', 'Paxos', 'Gossip', 'Lease', 'Ledger', 'Shard'];
   /** Times that the teacher has looked up and entered in the roster. */
   readonly enteredTimes = new Map<Student, number>();
   /** The times in the roster file, whether entered or from Moodle. */
@@ -110,14 +105,42 @@ export class Week {
     return team ? this.students.filter((one) => this.teams.get(one) === team) : [student];
   }
 
-  /** Moves a student to the host's team, or to none. What their old team was given stays behind. */
-  move(student: Student, host: Student | undefined): void {
-    if (this.marks.get(student)?.team) this.marks.delete(student);
-    this.teamDays.delete(student);
-    this.teams.delete(student);
-    if (!host) return;
-    const team = this.teams.get(host) ?? this.#unusedTeamNames.shift()!;
-    this.teams.set(host, team).set(student, team);
+  createTeam(): Team {
+    return { name: `Quorum ${++this.#teamCount}` };
+  }
+
+  /** Moves students to a team, or to none. The last to leave a team take along the work it kept. */
+  move(students: readonly Student[], team: Team | undefined): void {
+    for (const student of students) {
+      const isLast = this.getTeam(student).length === 1;
+      const dropouts = [...this.teams.keys()].filter(
+        (one) => !this.students.includes(one) && this.getTeam(one).includes(student),
+      );
+      for (const one of [student, ...(isLast ? dropouts : [])]) this.teams.set(one, team);
+    }
+  }
+
+  /** Returns a function that brings back the present teams and their names. */
+  saveTeams(): () => void {
+    const teams = new Map(this.teams);
+    const names = [...teams.values()].flatMap((team) => (team ? { team, name: team.name } : []));
+    return () => {
+      this.teams = teams;
+      for (const { team, name } of names) team.name = name;
+    };
+  }
+
+  formatTeams(): string {
+    return this.students.map((one) => `${one.first}=${this.teams.get(one)?.name}`).join(', ');
+  }
+
+  /** Lists the students who have the work that a grant follows, or its name if there's no work. */
+  listHolders({ authors, team }: Grant): Student[] {
+    return this.students.filter((student) =>
+      authors.size > 0
+        ? [...authors].some((author) => this.getTeam(author).includes(student))
+        : this.teams.get(student) === team,
+    );
   }
 
   /** Lists a team's uploads, except those that were replaced before anyone downloaded them. */
@@ -127,8 +150,7 @@ export class Week {
       upload.isEmailed ||
       this.#downloaded.has(upload) ||
       upload === this.findUpload(upload.student);
-    const team = this.getTeam(student);
-    return this.uploads.filter((upload) => team.includes(upload.student) && isKept(upload));
+    return this.uploads.filter((one) => this.getTeam(one.student).includes(student) && isKept(one));
   }
 
   /** Commits an upload's code now, after a comment that's different each time. */
@@ -174,7 +196,7 @@ export class Week {
         return {
           ...this.#getRosterRow(student),
           ...(this.enteredTimes.size > 0 && { submitted }),
-          Team: this.teams.get(student) ?? '',
+          Team: this.teams.get(student)?.name ?? '',
           Extension: student.extraDays > 0 ? `${student.extraDays}d` : '',
           Notes: student.hasDoctorsNote ? "doctor's note" : '',
         };
@@ -204,6 +226,11 @@ export class Week {
     const path = join(this.dir, `download-${this.nowMs}.zip`);
     writeZip(path, files, this.nowMs);
     return path;
+  }
+
+  isEntryOf(student: Student, entry: string): boolean {
+    const serials = this.uploads.flatMap((one) => (one.student === student ? one.serial : []));
+    return new RegExp([student.first, getLogin(student), ...serials].join('|'), 'i').test(entry);
   }
 
   #getEntryName({ student, serial, submittedMs }: Upload): string {

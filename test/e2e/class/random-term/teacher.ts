@@ -3,7 +3,10 @@ import { expect } from 'vitest';
 import type { CourseRun } from '../../../../bin/testing/course-process.ts';
 import type { Computer } from './computer.ts';
 import { exercise, type Student, type Upload, type Week } from './school.ts';
-import { getTrueExtensionDays, getTruePoints, listWork } from './true-grades.ts';
+import { draftTeamMark, getTrueExtensionDays, getTruePoints, listWork } from './true-grades.ts';
+import { addTeamMark, listExtensions, listMarks } from './true-marks.ts';
+
+export type Unit = 'points' | 'percent';
 
 /** How often the teacher follows a command's advice before giving up on it. */
 const maxRounds = 6;
@@ -43,6 +46,16 @@ export class Teacher {
     await this.catchUp(week);
   }
 
+  /** Grades with edited teams. That must stop for one question if, and only if, it affects anyone. */
+  async expectTeamQuestion(week: Week, affected: readonly Student[]): Promise<void> {
+    const { code, err } = await this.computer.run(['grade'], { out: week.out, students: [] });
+    const text = err.replace(/\s+/g, ' ');
+    const subjects = text.replace(/"[^"]*"/g, '').match(/[^.:]* would (get|lose)/g) ?? [];
+    expect(this.#listNamed(subjects.join()), 'the students in the question').toEqual(affected);
+    expect(text.split('roster=saved').length - 1).toBe(affected.length > 0 ? 1 : 0);
+    expect(code === 2).toBe(affected.length > 0);
+  }
+
   /** Runs `class grade`, and follows its advice until it exits with 0. */
   async grade(week: Week, ...firstArgs: string[]): Promise<void> {
     await this.#dropOutdatedChoices();
@@ -69,26 +82,32 @@ export class Teacher {
     if (code !== 0 && code !== 1) throw new Error(`class ${command} exited with ${code}: ${err}`);
   }
 
-  override(week: Week, student: Student, points: string, ...flags: string[]): Promise<void> {
-    const options = ['--no-late-penalty', '--reason', 'interview', ...flags];
-    return this.adjust(week, 'override', student, exercise, points, ...options);
+  async mark(week: Week, student: Student, percent: number, unit: Unit): Promise<void> {
+    week.marks.giveOwn(student, percent);
+    await this.adjust(week, 'override', student, ...formatMark(week, percent, unit));
+  }
+
+  async markTeam(
+    week: Week,
+    student: Student,
+    percent: number,
+    unit: Unit = 'percent',
+  ): Promise<void> {
+    addTeamMark(week, draftTeamMark(week, student, percent));
+    await this.adjust(week, 'override', student, ...formatMark(week, percent, unit), '--team');
   }
 
   /** Changes one student's extension, even if it came from their team. */
   async extend(week: Week, student: Student, usualDays: number): Promise<void> {
     const days = student.hasDoctorsNote ? sickDays : usualDays;
-    week.ownDays.set(student, days);
-    week.teamDays.delete(student);
+    week.extensions.giveOwn(student, days);
     await this.adjust(week, 'extend', student, `${days}d`);
   }
 
   async extendTeam(week: Week, student: Student, days: number): Promise<void> {
-    for (const member of week.getTeam(student)) {
-      if (member.hasDoctorsNote) await this.extend(week, member, sickDays);
-      const isShorter = days < (week.ownDays.get(member) ?? member.extraDays);
-      if (isShorter) week.teamDays.delete(member);
-      else week.teamDays.set(member, days);
-    }
+    const patient = week.getTeam(student).find(({ hasDoctorsNote }) => hasDoctorsNote);
+    if (patient) await this.extend(week, patient, sickDays);
+    addTeamExtension(week, student, days);
     await this.adjust(week, 'extend', student, `${days}d`, '--team');
   }
 
@@ -151,22 +170,24 @@ export class Teacher {
     if (!week.school.sharesRoster || this.#excusedIn.has(week)) return;
     this.#excusedIn.add(week);
     for (const student of this.students) {
-      if (!week.students.includes(student)) await this.adjust(week, 'excuse', student);
+      if (student.firstWeek > week.number && week.school.students.includes(student))
+        await this.adjust(week, 'excuse', student);
     }
   }
 
   /** Does what the output says, and returns the arguments for the next run. */
   async #followAdvice(week: Week, text: string): Promise<string[]> {
-    const links = [...this.confirmSamePeople(text), ...this.#assignEntries(text)];
+    const links = [...this.confirmSamePeople(text), ...this.#assignEntries(week, text)];
     if (links.length > 0) return links;
-    if (await this.#settleAdjustments(week, text)) return [];
+    if (await this.#rescalePoints(week, text)) return [];
     if (text.includes('--groups teams')) return ['--groups', 'teams'];
     const patient = this.students.find(({ hasDoctorsNote }) => hasDoctorsNote)!;
     if (text.includes('Notes=ignore')) await this.extend(week, patient, sickDays);
     if (text.includes('Download the submissions again')) return [this.#fetch(week)];
     // Looking up a time on the platform shows the teacher that there are newer uploads.
     const isBehind = this.#isBehind(week);
-    if (!isBehind) await this.#chooseAttempt(week, text);
+    if (!isBehind && (await this.#chooseAttempts(week, text))) return [];
+    if (!isBehind && (await this.#chooseRival(week, text))) return [];
     const answers: string[] = [];
     for (const question of text.split('When did ').slice(1)) {
       const student = this.students.find(({ first }) => question.split('?')[0]!.includes(first))!;
@@ -193,30 +214,45 @@ export class Teacher {
     return isBehind ? [this.#fetch(week)] : answers;
   }
 
-  /** Answers the questions about points and extensions that have outlived their scale or team. */
-  async #settleAdjustments(week: Week, text: string): Promise<boolean> {
-    const questions = [
-      ...text.matchAll(
-        /Does ([^?]*) keep the (\S+) [^?]*former team|How many manual points does ([^?]*) get/g,
-      ),
-    ];
-    for (const [, mover, what, marked] of questions) {
-      const student = this.students.find(({ first }) => (mover ?? marked)!.includes(first))!;
-      const mark = week.marks.get(student);
-      if (what === 'extension') {
-        const days = week.teamDays.get(student) ?? week.ownDays.get(student);
-        week.teamDays.delete(student);
-        if (days) week.ownDays.set(student, days);
-        await this.adjust(week, 'extend', student, days ? `${days}d` : 'none');
-      } else if (mark) {
-        // From now on, these points are the student's own.
-        week.marks.set(student, { percent: mark.percent });
-        await this.override(week, student, `${mark.percent}%`);
-      } else {
-        await this.adjust(week, 'override', student, exercise, 'none');
-      }
+  /** Answers the questions about points that have outlived their scale, for each student alone. */
+  async #rescalePoints(week: Week, text: string): Promise<boolean> {
+    const asked = this.#listNamed(text.match(/How many manual points does [^?]*/g)?.join() ?? '');
+    for (const student of asked) {
+      expect(listMarks(week, student), student.first).toHaveLength(1);
+      await this.mark(week, student, listMarks(week, student)[0]!, 'percent');
     }
-    return questions.length > 0;
+    return asked.length > 0;
+  }
+
+  /** Runs the first command that's offered to those who have two marks or two extensions. */
+  async #chooseRival(week: Week, text: string): Promise<boolean> {
+    const [, names, line] =
+      /What counts for ([^?]*)\? You gave.*? class (.*?) --out/.exec(text) ?? [];
+    if (!names || !line) return false;
+    const asked = this.#listNamed(names);
+    const student = asked[0]!;
+    const args = line.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", ''));
+    const isMark = args[0] === 'override';
+    const isForTeam = args.includes('--team');
+    const typed = args[isMark ? 3 : 2]!;
+    const scale = isMark && !typed.endsWith('%') ? 100 / week.worth : 1;
+    const value = Number.parseFloat(typed) * scale;
+    for (const one of asked) {
+      const rivals = (isMark ? listMarks : listExtensions)(week, one);
+      expect(rivals.length, `the values that ${one.first} has`).toBeGreaterThan(1);
+      expect(rivals).toContain(value);
+    }
+    if (!isForTeam) week[isMark ? 'marks' : 'extensions'].giveOwn(student, value);
+    else if (isMark) addTeamMark(week, draftTeamMark(week, student, value));
+    else addTeamExtension(week, student, value);
+    // The answer must leave alone a teammate who has points of their own.
+    const students = isMark ? asked : week.getTeam(student);
+    expect((await this.computer.run(args, { out: week.out, students })).code).toBeLessThan(2);
+    return true;
+  }
+
+  #listNamed(text: string): Student[] {
+    return this.students.filter(({ first }) => text.includes(first));
   }
 
   /** Selects the offered answers that link a student to themselves. First names never change. */
@@ -231,16 +267,21 @@ export class Teacher {
   }
 
   /** Chooses a team's newest work, if the command can't tell which that is. */
-  async #chooseAttempt(week: Week, text: string): Promise<void> {
-    const [, name, list = ''] =
-      /Which attempt of ([^?]*)\? They differ (.*?) Choose/.exec(text) ?? [];
-    const student = this.students.find(({ first }) => name?.includes(first));
-    if (!student) return;
-    const upload = listWork(week, student).at(-1)!;
-    const clue = upload.isEmailed ? upload.serial : upload.student.first;
-    const [, number = ''] = [...list.matchAll(new RegExp(`(\\d+) is "[^"]*${clue}`, 'gi'))].at(-1)!;
-    await this.adjust(week, 'attempt', student, number);
-    this.#choices.add({ week, student, upload });
+  async #chooseAttempts(week: Week, text: string): Promise<boolean> {
+    const questions = [...text.matchAll(/Which attempt of ([^?]*)\? They differ (.*?) Choose/g)];
+    for (const [, name = '', list = ''] of questions) {
+      const student = this.#listNamed(name)[0]!;
+      const upload = listWork(week, student).at(-1)!;
+      const [, number = ''] = [...list.matchAll(/(\d+) is "([^"]*)"/g)].findLast(
+        ([, , entry = '']) =>
+          upload.isEmailed
+            ? entry.includes(`${upload.serial}`)
+            : week.isEntryOf(upload.student, entry),
+      )!;
+      await this.adjust(week, 'attempt', student, number);
+      this.#choices.add({ week, student, upload });
+    }
+    return questions.length > 0;
   }
 
   async #dropOutdatedChoices(): Promise<void> {
@@ -248,6 +289,7 @@ export class Teacher {
       const { week, student, upload } = choice;
       if (listWork(week, student).at(-1) === upload) continue;
       this.#choices.delete(choice);
+      if (!week.students.includes(student)) continue;
       await this.computer.run(['attempt', student.first, 'none'], {
         out: week.out,
         students: week.students,
@@ -255,11 +297,12 @@ export class Teacher {
     }
   }
 
-  /** Says whose the unmatched entries are, which still have the name from before a rename. */
-  #assignEntries(text: string): string[] {
-    return [...text.matchAll(/--answer '([^'=]*)=ignore'/g)].flatMap(([, entry = '']) => {
-      const owner = this.students.find(({ first }) => new RegExp(first, 'i').test(entry));
-      return owner ? ['--answer', `${entry}=${owner.first}`] : [];
+  /** Says whose the entries are that have the name from before a rename, and ignores a dropout's. */
+  #assignEntries(week: Week, text: string): string[] {
+    return [...text.matchAll(/--answer '?([^'=]*)=ignore/g)].flatMap(([, entry = '']) => {
+      const owner = this.students.find((one) => week.isEntryOf(one, entry));
+      if (!owner) return [];
+      return ['--answer', `${entry}=${week.students.includes(owner) ? owner.first : 'ignore'}`];
     });
   }
 
@@ -272,6 +315,16 @@ export class Teacher {
     week.nowMs += 3_600_000;
     return week.writeDownload();
   }
+}
+
+function formatMark({ worth }: Week, percent: number, unit: Unit): string[] {
+  const points = unit === 'percent' ? `${percent}%` : `${(percent * worth) / 100}`;
+  return [exercise, points, '--no-late-penalty', '--reason', 'interview'];
+}
+
+function addTeamExtension(week: Week, student: Student, days: number): void {
+  const authors = listWork(week, student).map((upload) => upload.student);
+  week.extensions.toTeams.push(week.extensions.draft(student, days, authors));
 }
 
 function countUploads({ uploads }: Week): number {
