@@ -49,9 +49,11 @@ export async function mergeEarlierUploads(
       ({ origin }) => !origin || origin === 'kept',
     );
     const rosterMs = submittedMs === own?.claim?.ms ? undefined : (submittedMs ?? undefined);
-    const attempts = learner.attempts.map((one) =>
-      recognize(one, earlier, { dueMs: assignment.dueMs, rosterMs, downloads }),
-    );
+    const attempts = learner.attempts.map((one) => {
+      // A teammate's upload of the same files says nothing about when this one came.
+      const its = earlier.filter(({ key, name }) => name === one.name || !present.has(key + name));
+      return recognize(one, its, { dueMs: assignment.dueMs, rosterMs, downloads });
+    });
     // If all of a student's work is gone, the teacher decides (see `assertNoLostWork`).
     const hasWork = attempts.length > 0 || history.additions.some((one) => one.learner === id);
     const kept: LoadedAttempt[] = [];

@@ -23,7 +23,8 @@ async function enroll(root: string, entries: string[], version: number, bensTeam
     'r.csv': `id,name,team\nada,Ada Abel,Quorum\nben,Ben Berg,${bensTeam}\ncem,Cem Can,Raft`,
   });
   const inputs = { roster: join(root, 'r.csv'), assignment: join(root, 'a.json') };
-  const run = await prepareRun({ out, submissions, groups: 'teams', ...inputs }, catalog);
+  const answer = { roster: 'current' };
+  const run = await prepareRun({ out, submissions, groups: 'teams', answer, ...inputs }, catalog);
   const course = await CourseClass.openOrCreate(out, catalog);
   await run.enroll(course);
   const history = await course.store.data.facts.get('uploads').finally(() => course.close());

@@ -4,6 +4,8 @@ import { groupBy } from '../../platform/index.ts';
 import type { Adjustment, TeamAttribution } from '../store/adjustments.ts';
 import { identifyChange, shareWithTeams } from '../teams/follow-work.ts';
 import type { Teams } from '../teams/teams.ts';
+import { type Conflict, listLatest } from './merge-logs.ts';
+import type { Entry } from './read-entries.ts';
 
 /** Returns whether a row is a team's, and someone has the work or the name that it follows. */
 export function hasHolders({ team, entries = [] }: TeamAttribution, teams: Teams): boolean {
@@ -35,15 +37,33 @@ export function createAddresser(
   };
 }
 
-/** Makes a team's row replace whatever else the team has, as if it were made today. */
-export function coverPresentWork(row: Adjustment, teams: Teams): Adjustment {
-  if (!('team' in row && row.team && row.entries)) return row;
-  return { ...row, entries: [...new Set([...row.entries, ...teams.listEntries(row.learner)])] };
+/**
+ * The two sides of a conflict may follow different uploads of one team. So the winner is made again
+ * with all of them in view, or the loser would remain as the team's second value.
+ */
+export function restateTeamWinners(
+  merged: readonly Entry[],
+  settled: readonly Conflict<Entry>[],
+  teams: Teams,
+): Entry[] {
+  const subjects = settled
+    .map(({ mine, theirs }) => [...mine, ...theirs])
+    .filter((entries) => !entries.some(({ row }) => isOwn(row)))
+    .flatMap((entries) => entries.map(({ subject }) => subject));
+  const atMs = Date.now();
+  return listLatest(merged).flatMap(({ row, ...entry }) => {
+    if (!subjects.includes(entry.subject) || !('entries' in row && row.entries)) return [];
+    const entries = [...new Set([...row.entries, ...teams.listEntries(row.learner)])];
+    return { ...entry, row: { ...row, entries, atMs } };
+  });
+}
+
+function isOwn(row: Adjustment): boolean {
+  return !('team' in row && row.team);
 }
 
 /** Lists where a student has a value of their own, which no change for their team has replaced. */
 function listOwnSubjects(log: readonly Adjustment[]): string[] {
-  const isOwn = (row: Adjustment) => !('team' in row && row.team);
   const latest = new Map(
     log
       .filter((row) => isOwn(row) || (row.table === 'overrides' && !row.group))

@@ -10,7 +10,7 @@ import { getAuthorName } from '../store/author.ts';
 import type { Fact } from '../store/fact-schemas.ts';
 import { shareStore } from '../store/open-store.ts';
 import { replayAdditions } from './additions.ts';
-import { coverPresentWork, createAddresser } from './address-rows.ts';
+import { createAddresser, restateTeamWinners } from './address-rows.ts';
 import { type ClassPair, pairClasses, translateRows } from './class-pair.ts';
 import { type ClassSnapshot, formatStudent } from './class-snapshot.ts';
 import { importCommentedFiles } from './commented-jobs.ts';
@@ -87,23 +87,12 @@ export class ClassMerge {
     );
     const attribution = { atMs: Date.now(), author: getAuthorName() };
     const settlements = [...merge.discarded.map(toRemoval), ...merge.repeated];
-    const entries = [
+    const merged = [
       ...merge.added,
       ...settlements.map((entry) => ({ ...entry, row: { ...entry.row, ...attribution } })),
     ];
-    // The loser of a conflict may be about another of the team's uploads.
-    const disputed = new Set(
-      merge.settled.flatMap(({ theirs }) => theirs.map((one) => one.subject)),
-    );
-    const winners = listLatest(entries).filter(({ subject }) => disputed.has(subject));
-    const rows = replayAdditions(
-      myRows,
-      entries.map((entry) =>
-        winners.includes(entry)
-          ? { ...entry, row: coverPresentWork(entry.row, pair.mine.teams) }
-          : entry,
-      ),
-    );
+    const entries = [...merged, ...restateTeamWinners(merged, merge.settled, pair.mine.teams)];
+    const rows = replayAdditions(myRows, entries);
     const theirIds = new Set(theirs.map(({ id }) => id));
     const unsent = listLatest([...mine, ...entries]).filter(({ id }) => !theirIds.has(id));
     this.#plan = { ...merge, rows, unsent, skipped: translated.skipped, version: myRows.length };

@@ -65,9 +65,10 @@ export class RosterChange {
     this.#ids.clear();
   }
 
-  /** Translates an id from the last run to this one. */
+  /** Translates an id from the last run to this one. Someone who had left by then keeps theirs. */
   getCurrentId(previousId: string): string {
-    return this.#getId(this.#getPrevious(previousId));
+    const owner = this.#stored.previous.get(previousId);
+    return owner ? this.#getId(owner) : previousId;
   }
 
   /** Returns whether a student was on the last run's roster, and is no longer in the class. */

@@ -97,11 +97,9 @@ export function createTranslator(
     const names = listCurrent(held).filter((entry) => !isWork(entry));
     return [...new Set([...entries.filter(isWork), ...added, ...names])];
   };
-  // Looking for a student who dropped the class earlier would find whoever has their work.
-  const translateId = (id: string) => (before.has(id) ? getId(id) : id);
   return (row) => ({
     ...row,
-    ...(row.team && { team: { ...row.team, members: row.team.members.map(translateId) } }),
+    ...(row.team && { team: { ...row.team, members: row.team.members.map(getId) } }),
     ...(row.entries && { entries: translate(row) }),
   });
 }

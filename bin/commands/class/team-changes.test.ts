@@ -215,6 +215,8 @@ describe('a merge', () => {
     await setPoints('ada', '5', '--team');
     await run('merge', 'kim', '--keep', 'theirs');
     expect(await readTotals()).toEqual([7, 7, 7, 7, 0, 0]);
+    await runIn('kim', 'merge', 'week-1');
+    expect(await run('merge', 'kim')).toMatchObject({ code: 0 });
   });
 
   it("takes a settled conflict back to a leaver whose own points the team's replaced", async () => {

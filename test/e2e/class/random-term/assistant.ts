@@ -1,9 +1,10 @@
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { exercise, type Student, type Week } from './school.ts';
+import { exercise, type Week } from './school.ts';
 import type { Teacher } from './teacher.ts';
-import { addTeamMark, type Grant, listMarks } from './true-marks.ts';
+import type { Grant, Student } from './teams.ts';
+import { addTeamMark, listMarks } from './true-marks.ts';
 
 /** Marks a copy of a week. The marks only become true when the teacher merges them. */
 export class Assistant {

@@ -1,27 +1,11 @@
 import { Assistant } from './assistant.ts';
-import { type Code, dayMs, type Student, type Upload, type Week } from './school.ts';
+import { type Code, dayMs, type Upload, type Week } from './school.ts';
 import type { Teacher, Unit } from './teacher.ts';
 import { hasTeammate, teamEvents } from './team-events.ts';
+import type { Student } from './teams.ts';
 import { getTruePercent, listWork } from './true-grades.ts';
 import { followUpload, listMarks } from './true-marks.ts';
-
-/** The term, and the week and student that an event is about. */
-export interface Turn {
-  teacher: Teacher;
-  assistants: Map<Week, Assistant>;
-  weeks: Week[];
-  week: Week;
-  student: Student;
-  pick<const T>(items: readonly T[]): T;
-}
-
-export type Condition = (week: Week, student: Student) => boolean;
-
-export interface TermEvent {
-  /** The event only happens where all of these hold, so that it can affect a grade. */
-  readonly needs?: readonly Condition[];
-  play(turn: Turn): unknown;
-}
+import type { Condition, TermEvent, Turn } from './turn.ts';
 
 const hasWork: Condition = (week, student) => listWork(week, student).length > 0;
 const hasPoints: Condition = (week, student) => getTruePercent(week, student) > 0;

@@ -16,13 +16,14 @@ import {
   listOccasions,
   regradeElsewhere,
   submit,
-  type Turn,
   writeCode,
 } from './events.ts';
-import { dayMs, type School, type Student, Week } from './school.ts';
+import { dayMs, type School, Week } from './school.ts';
 import { Teacher } from './teacher.ts';
 import { teamEvents } from './team-events.ts';
+import type { Student } from './teams.ts';
 import { getTrueTermGrade } from './true-grades.ts';
+import type { Turn } from './turn.ts';
 
 reuseGradings();
 

@@ -4,36 +4,16 @@ import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { git, writeFiles } from '../../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../../grader/index.ts';
-import { type Grant, Grants } from './true-marks.ts';
+import { type Student, TeamRoster } from './teams.ts';
+import { Grants } from './true-marks.ts';
 
 export const dayMs = 24 * 3_600_000;
 export const exercise = 'start/warm-up';
 const stub = readFileSync(join(courseRoot, 'exercises', exercise, 'stub.ts'), 'utf8');
 
-export interface Student {
-  /** Never changes. The platforms' own ids are derived from it. */
-  readonly index: number;
-  /** Stays part of their name, so that the test can find them in any output. */
-  readonly first: string;
-  /** A given name that a rename puts before `first`, with its space. */
-  prefix: string;
-  last: string;
-  number: string;
-  email: string;
-  readonly firstWeek: number;
-  /** A remark in the roster, which excuses any lateness if the teacher is asked about it. */
-  readonly hasDoctorsNote: boolean;
-  /** The roster's extension, which applies to every week. */
-  extraDays: number;
-}
-
 export interface Code {
   readonly isCorrect: boolean;
   readonly version: number;
-}
-
-export interface Team {
-  name: string;
 }
 
 export interface Upload {
@@ -60,13 +40,10 @@ export interface School {
 }
 
 /** One assignment, with a penalty of 10% for each day late. */
-export class Week {
+export class Week extends TeamRoster {
   readonly uploads: Upload[] = [];
   readonly marks: Grants = new Grants(this);
   readonly extensions: Grants = new Grants(this);
-  /** A student who drops the class stays in here, because their team keeps their work. */
-  teams = new Map<Student, Team | undefined>();
-  #teamCount = 0;
   readonly #downloaded = new Set<Upload>();
   /** Times that the teacher has looked up and entered in the roster. */
   readonly enteredTimes = new Map<Student, number>();
@@ -84,6 +61,7 @@ export class Week {
     readonly school: School,
     readonly number: number,
   ) {
+    super();
     this.dir = join(school.dir, `week-${number}`);
     this.rosterPath = join(school.sharesRoster ? school.dir : this.dir, 'roster.csv');
     mkdirSync(this.dir, { recursive: true });
@@ -97,50 +75,6 @@ export class Week {
 
   get out(): string {
     return `results/week-${this.number}`;
-  }
-
-  /** Returns a student and their teammates. */
-  getTeam(student: Student): Student[] {
-    const team = this.teams.get(student);
-    return team ? this.students.filter((one) => this.teams.get(one) === team) : [student];
-  }
-
-  createTeam(): Team {
-    return { name: `Quorum ${++this.#teamCount}` };
-  }
-
-  /** Moves students to a team, or to none. The last to leave a team take along the work it kept. */
-  move(students: readonly Student[], team: Team | undefined): void {
-    for (const student of students) {
-      const isLast = this.getTeam(student).length === 1;
-      const dropouts = [...this.teams.keys()].filter(
-        (one) => !this.students.includes(one) && this.getTeam(one).includes(student),
-      );
-      for (const one of [student, ...(isLast ? dropouts : [])]) this.teams.set(one, team);
-    }
-  }
-
-  /** Returns a function that brings back the present teams and their names. */
-  saveTeams(): () => void {
-    const teams = new Map(this.teams);
-    const names = [...teams.values()].flatMap((team) => (team ? { team, name: team.name } : []));
-    return () => {
-      this.teams = teams;
-      for (const { team, name } of names) team.name = name;
-    };
-  }
-
-  formatTeams(): string {
-    return this.students.map((one) => `${one.first}=${this.teams.get(one)?.name}`).join(', ');
-  }
-
-  /** Lists the students who have the work that a grant follows, or its name if there's no work. */
-  listHolders({ authors, team }: Grant): Student[] {
-    return this.students.filter((student) =>
-      authors.size > 0
-        ? [...authors].some((author) => this.getTeam(author).includes(student))
-        : this.teams.get(student) === team,
-    );
   }
 
   /** Lists a team's uploads, except those that were replaced before anyone downloaded them. */

@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { CourseRun } from '../../../../bin/testing/course-process.ts';
 import type { Computer } from './computer.ts';
-import { exercise, type Student, type Upload, type Week } from './school.ts';
+import { exercise, type Upload, type Week } from './school.ts';
+import type { Student } from './teams.ts';
 import { draftTeamMark, getTrueExtensionDays, getTruePoints, listWork } from './true-grades.ts';
 import { addTeamMark, listExtensions, listMarks } from './true-marks.ts';
 
@@ -49,10 +50,9 @@ export class Teacher {
   /** Grades with edited teams. That must stop for one question if, and only if, it affects anyone. */
   async expectTeamQuestion(week: Week, affected: readonly Student[]): Promise<void> {
     const { code, err } = await this.computer.run(['grade'], { out: week.out, students: [] });
-    const text = err.replace(/\s+/g, ' ');
-    const subjects = text.replace(/"[^"]*"/g, '').match(/[^.:]* would (get|lose)/g) ?? [];
+    const subjects = err.match(/^ {2}.*? would (get|lose)/gm) ?? [];
     expect(this.#listNamed(subjects.join()), 'the students in the question').toEqual(affected);
-    expect(text.split('roster=saved').length - 1).toBe(affected.length > 0 ? 1 : 0);
+    expect(err.split('roster=saved').length - 1).toBe(affected.length > 0 ? 1 : 0);
     expect(code === 2).toBe(affected.length > 0);
   }
 

@@ -1,8 +1,9 @@
 import { Assistant } from './assistant.ts';
-import type { Condition, TermEvent, Turn } from './events.ts';
-import type { Student, Week } from './school.ts';
+import type { Week } from './school.ts';
+import type { Student } from './teams.ts';
 import { draftTeamMark, listWork } from './true-grades.ts';
 import { listExtensions, listMarks } from './true-marks.ts';
+import type { Condition, TermEvent, Turn } from './turn.ts';
 
 export const hasTeammate: Condition = (week, student) => week.getTeam(student).length > 1;
 const hasOutsider: Condition = (week, student) => listOutsiders(week, student).length > 0;
@@ -19,9 +20,9 @@ const edits = {
   leave: ({ week, student }) => week.move([student], undefined),
   swap({ week, student, pick }) {
     const other = pick(listOutsiders(week, student));
-    const team = week.teams.get(student);
-    week.move([student], week.teams.get(other));
-    week.move([other], team);
+    const team = week.teams.get(other);
+    week.move([other], week.teams.get(student));
+    week.move([student], team);
   },
   rename({ week, student }) {
     week.teams.get(student)!.name = week.createTeam().name;

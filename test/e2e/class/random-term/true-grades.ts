@@ -1,8 +1,9 @@
 // The rules of the teacher's manual, applied to what really happened. This file uses none of the
 // classroom's code. It never reads a name, so a rename can't change a true grade.
 import { sum } from '../../../../platform/index.ts';
-import { dayMs, type Student, type Upload, type Week } from './school.ts';
-import { type Grant, listExtensions, listMarks } from './true-marks.ts';
+import { dayMs, type Upload, type Week } from './school.ts';
+import type { Grant, Student } from './teams.ts';
+import { listExtensions, listMarks } from './true-marks.ts';
 
 /** Returns a student's term grade, from 0 to 100. */
 export function getTrueTermGrade(weeks: readonly Week[], student: Student): number {

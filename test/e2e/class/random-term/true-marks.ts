@@ -1,19 +1,7 @@
 // Who has which manual points and extension, by the manual's section on teams.
-import type { Student, Team, Week } from './school.ts';
+import type { Grant, Student, TeamRoster } from './teams.ts';
 
-/** Points in percent, or an extension in days, that were given to a team. */
-export interface Grant {
-  readonly value: number;
-  readonly team: Team;
-  /** Whose uploads it follows. While this is empty, it follows the team's name. */
-  readonly authors: Set<Student>;
-  /** The members at the time. */
-  readonly members: readonly Student[];
-  /** What the team had before. That only applies again where this grant doesn't. */
-  readonly replaces: Grant[];
-  /** The members who got a value of their own instead. */
-  readonly exceptions: Set<Student>;
-}
+type Week = TeamRoster & { readonly marks: Grants; readonly extensions: Grants };
 
 /** A week's points or extensions. */
 export class Grants {
@@ -21,7 +9,7 @@ export class Grants {
   readonly own = new Map<Student, { readonly value: number }>();
   readonly toTeams: Grant[] = [];
 
-  constructor(private readonly week: Week) {}
+  constructor(private readonly week: TeamRoster) {}
 
   giveOwn(student: Student, value: number): void {
     this.own.set(student, { value });
