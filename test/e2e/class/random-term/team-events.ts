@@ -78,7 +78,9 @@ export const teamEvents = {
     needs: canEdit,
     async play(turn) {
       const restore = turn.week.saveTeams();
-      await changeTeams(turn, editAnyhow);
+      // A new name alone isn't a change that the teacher is offered to take back.
+      const regroupings = [edits.join, edits.leave, edits.swap, edits.split, edits.combine];
+      await changeTeams(turn, turn.pick(regroupings));
       restore();
       await turn.teacher.grade(turn.week, '--answer', 'roster=previous');
       await turn.teacher.checkExport(turn.week);
