@@ -50,9 +50,11 @@ export async function mergeEarlierUploads(
       ({ origin }) => !origin || origin === 'kept',
     );
     const rosterMs = submittedMs === own?.claim?.ms ? undefined : (submittedMs ?? undefined);
-    const attempts = learner.attempts.map((one) =>
-      recognize(one, earlier, { dueMs: assignment.dueMs, rosterMs, downloads }),
-    );
+    const attempts = learner.attempts.map((one) => {
+      // A teammate's upload of the same files says nothing about when this one came.
+      const its = earlier.filter(({ key, name }) => name === one.name || !present.has(key + name));
+      return recognize(one, its, { dueMs: assignment.dueMs, rosterMs, downloads });
+    });
     // If all of a student's work is gone, the teacher decides (see `assertNoLostWork`).
     const hasWork = attempts.length > 0 || history.additions.some((one) => one.learner === id);
     const kept: LoadedAttempt[] = [];
@@ -65,7 +67,7 @@ export async function mergeEarlierUploads(
       const formerTeam = hasJustLeft
         ? findFormerTeam(history.learners, (its) => isSameUpload(its, one))
         : one.formerTeam;
-      if (one.files.length === 0 || attempts.some(({ key }) => key === one.key)) continue;
+      if (one.files.length === 0 || isCurrent(one, attempts, earlier)) continue;
       // An upload that is still among the submissions has turned out to be someone else's.
       const isReplaced = relation === 'another' && !present.has(one.key + one.name);
       const isHidden = attempts.some(
@@ -83,6 +85,18 @@ export async function mergeEarlierUploads(
     merged.push({ ...learner, attempts: interleave(kept, attempts) });
   }
   return merged;
+}
+
+/** An upload may have a new name, but a teammate's known copy of it doesn't stand in for it. */
+function isCurrent(
+  upload: UploadRecord,
+  attempts: readonly LoadedAttempt[],
+  earlier: readonly UploadRecord[],
+): boolean {
+  const copies = earlier.filter(({ key, name }) => key === upload.key && name !== upload.name);
+  return attempts.some(
+    ({ key, name }) => key === upload.key && !copies.some((copy) => copy.name === name),
+  );
 }
 
 function isSameUpload(a: UploadRecord, b: UploadRecord): boolean {

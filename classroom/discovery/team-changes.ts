@@ -25,22 +25,25 @@ export function listTeamUploads(
   return team.some(hasMoved) ? distinct.sort((a, b) => getSeenMs(a) - getSeenMs(b)) : distinct;
 }
 
-/** Narrows down those who shared an upload: by its name, by who hands in work, and by who stayed. */
+/** Narrows down those who shared an upload: by its uploader or name, by who hands in work, and by who stayed. */
 function listAuthors(
   upload: UploadRecord,
   learners: readonly LearnerSubmissions[],
 ): LearnerSubmissions[] {
-  const sharers = learners.filter(({ history }) =>
-    history?.uploads.some((one) => one.key === upload.key && one.name === upload.name),
-  );
+  const findRecord = ({ history }: LearnerSubmissions) =>
+    history?.uploads.find((one) => one.key === upload.key && one.name === upload.name);
+  const sharers = learners.filter(findRecord);
   if (!sharers.some(hasMoved) && !upload.formerTeam) return sharers;
   const findNamed = createDocumentOwnerFinder(sharers.map((one) => ({ ...one, submissions: [] })));
   const named = findNamed(upload.name, false);
   const people = learners.map(({ person }) => person);
   const successors = upload.formerTeam ? listSuccessors(upload.formerTeam, people) : [];
-  if (named.length === 0 && successors.length > 0)
+  const hasAuthor =
+    named.length > 0 || sharers.filter((one) => findRecord(one)?.isOwn).length === 1;
+  if (!hasAuthor && successors.length > 0)
     return learners.filter(({ person }) => successors.includes(person));
   const clues: ((one: LearnerSubmissions) => boolean)[] = [
+    (one) => Boolean(findRecord(one)?.isOwn),
     (one) => named.some(({ person }) => person === one.person),
     (one) => !hasMoved(one) && joinTeamName(upload.name).includes(joinTeamName(one.person.group)),
     // An entry that's named after a team counts as every member's own.

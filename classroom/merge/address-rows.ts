@@ -4,18 +4,20 @@ import { groupBy } from '../../platform/index.ts';
 import type { Adjustment, TeamAttribution } from '../store/adjustments.ts';
 import { identifyChange, shareWithTeams } from '../teams/follow-work.ts';
 import type { Teams } from '../teams/teams.ts';
+import { type Conflict, listLatest } from './merge-logs.ts';
+import type { Entry } from './read-entries.ts';
 
 /** Returns whether a row is a team's, and someone has the work or the name that it follows. */
 export function hasHolders({ team, entries = [] }: TeamAttribution, teams: Teams): boolean {
   return Boolean(team) && entries.some((entry) => teams.listHolders(entry).length > 0);
 }
 
-/** Creates the function that addresses one side's log. `allRows` has the rows of both sides. */
+/** Creates the function that addresses one side's log. `logs` has both sides' logs. */
 export function createAddresser(
   teams: Teams,
-  allRows: readonly Adjustment[],
+  logs: readonly (readonly Adjustment[])[],
 ): (log: readonly Adjustment[]) => Adjustment[] {
-  const own = new Set(allRows.filter((row) => !('team' in row && row.team)).map(getSubject));
+  const own = new Set(logs.flatMap(listOwnSubjects));
   return (log) => {
     const shared = shareWithTeams<Adjustment & TeamAttribution>(log, teams);
     const leavers = groupBy(
@@ -33,6 +35,41 @@ export function createAddresser(
       return [{ ...row, team: { ...row.team, members } }];
     });
   };
+}
+
+/**
+ * The two sides of a conflict may follow different uploads of one team. So the winner is made again
+ * with all of them in view, or the loser would remain as the team's second value.
+ */
+export function restateTeamWinners(
+  merged: readonly Entry[],
+  settled: readonly Conflict<Entry>[],
+  teams: Teams,
+): Entry[] {
+  const subjects = settled
+    .map(({ mine, theirs }) => [...mine, ...theirs])
+    .filter((entries) => !entries.some(({ row }) => isOwn(row)))
+    .flatMap((entries) => entries.map(({ subject }) => subject));
+  const atMs = Date.now();
+  return listLatest(merged).flatMap(({ row, ...entry }) => {
+    if (!subjects.includes(entry.subject) || !('entries' in row && row.entries)) return [];
+    const entries = [...new Set([...row.entries, ...teams.listEntries(row.learner)])];
+    return { ...entry, row: { ...row, entries, atMs } };
+  });
+}
+
+function isOwn(row: Adjustment): boolean {
+  return !('team' in row && row.team);
+}
+
+/** Lists where a student has a value of their own, which no change for their team has replaced. */
+function listOwnSubjects(log: readonly Adjustment[]): string[] {
+  const latest = new Map(
+    log
+      .filter((row) => isOwn(row) || (row.table === 'overrides' && !row.group))
+      .map((row) => [getSubject(row), row]),
+  );
+  return [...latest].flatMap(([subject, row]) => (isOwn(row) ? subject : []));
 }
 
 function getSubject(row: Adjustment): string {

@@ -10,7 +10,7 @@ import { getAuthorName } from '../store/author.ts';
 import type { Fact } from '../store/fact-schemas.ts';
 import { shareStore } from '../store/open-store.ts';
 import { replayAdditions } from './additions.ts';
-import { createAddresser } from './address-rows.ts';
+import { createAddresser, restateTeamWinners } from './address-rows.ts';
 import { type ClassPair, pairClasses, translateRows } from './class-pair.ts';
 import { type ClassSnapshot, formatStudent } from './class-snapshot.ts';
 import { importCommentedFiles } from './commented-jobs.ts';
@@ -75,7 +75,7 @@ export class ClassMerge {
     const pair = await pairClasses(this.course, this.copy);
     const myRows = pair.mine.log;
     const translated = translateRows(pair);
-    const address = createAddresser(pair.mine.teams, [...myRows, ...translated.rows]);
+    const address = createAddresser(pair.mine.teams, [myRows, translated.rows]);
     const mine = await readEntries(address(myRows), pair.mine, this.copy);
     const theirs = await readEntries(address(translated.rows), pair.mine, this.copy);
     const merge = mergeLogs(
@@ -87,10 +87,11 @@ export class ClassMerge {
     );
     const attribution = { atMs: Date.now(), author: getAuthorName() };
     const settlements = [...merge.discarded.map(toRemoval), ...merge.repeated];
-    const entries = [
+    const merged = [
       ...merge.added,
       ...settlements.map((entry) => ({ ...entry, row: { ...entry.row, ...attribution } })),
     ];
+    const entries = [...merged, ...restateTeamWinners(merged, merge.settled, pair.mine.teams)];
     const rows = replayAdditions(myRows, entries);
     const theirIds = new Set(theirs.map(({ id }) => id));
     const unsent = listLatest([...mine, ...entries]).filter(({ id }) => !theirIds.has(id));

@@ -27,6 +27,8 @@ const UploadRecordSchema = v.object({
   origin: v.optional(v.picklist(['kept', 'added', 'commit'])),
   /** See `former-owners.ts`. */
   formerTeam: v.optional(v.object({ name: v.string(), members: names })),
+  /** Set if it came under this student's name, rather than only a teammate's. */
+  isOwn: v.optional(v.boolean()),
   tree: v.string(),
   /** The path and the hash of each file. */
   files: listOf(pairOf(v.string())),

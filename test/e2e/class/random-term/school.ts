@@ -4,38 +4,16 @@ import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { git, writeFiles } from '../../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../../grader/index.ts';
+import { type Student, TeamRoster } from './teams.ts';
+import { Grants } from './true-marks.ts';
 
 export const dayMs = 24 * 3_600_000;
 export const exercise = 'start/warm-up';
 const stub = readFileSync(join(courseRoot, 'exercises', exercise, 'stub.ts'), 'utf8');
 
-export interface Student {
-  /** Never changes. The platforms' own ids are derived from it. */
-  readonly index: number;
-  /** Stays part of their name, so that the test can find them in any output. */
-  readonly first: string;
-  /** A given name that a rename puts before `first`, with its space. */
-  prefix: string;
-  last: string;
-  number: string;
-  email: string;
-  readonly firstWeek: number;
-  /** A remark in the roster, which excuses any lateness if the teacher is asked about it. */
-  readonly hasDoctorsNote: boolean;
-  /** The roster's extension, which applies to every week. */
-  extraDays: number;
-}
-
 export interface Code {
   readonly isCorrect: boolean;
   readonly version: number;
-}
-
-/** Manual points. */
-export interface Mark {
-  readonly percent: number;
-  /** The team that they were given to, if any. */
-  readonly team?: string | undefined;
 }
 
 export interface Upload {
@@ -56,23 +34,17 @@ export interface School {
   readonly attempts: 'last' | 'best';
   /** Whether one roster file serves every week. */
   readonly sharesRoster: boolean;
-  /** Those who have joined so far. */
+  /** Those who have joined so far, and haven't dropped the class. */
   readonly students: Student[];
   renames: number;
 }
 
 /** One assignment, with a penalty of 10% for each day late. */
-export class Week {
+export class Week extends TeamRoster {
   readonly uploads: Upload[] = [];
-  readonly marks = new Map<Student, Mark>();
-  readonly ownDays = new Map<Student, number>();
-  /** The extension that a student got as a member of their team. */
-  readonly teamDays = new Map<Student, number>();
-  readonly teams = new Map<Student, string>();
-  /** The students who have changed teams. */
-  readonly movers = new Set<Student>();
+  readonly marks: Grants = new Grants(this);
+  readonly extensions: Grants = new Grants(this);
   readonly #downloaded = new Set<Upload>();
-  readonly #unusedTeamNames = ['Quorum', 'Raft', 'Paxos', 'Gossip', 'Lease', 'Ledger', 'Shard'];
   /** Times that the teacher has looked up and entered in the roster. */
   readonly enteredTimes = new Map<Student, number>();
   /** The times in the roster file, whether entered or from Moodle. */
@@ -89,6 +61,7 @@ export class Week {
     readonly school: School,
     readonly number: number,
   ) {
+    super();
     this.dir = join(school.dir, `week-${number}`);
     this.rosterPath = join(school.sharesRoster ? school.dir : this.dir, 'roster.csv');
     mkdirSync(this.dir, { recursive: true });
@@ -104,22 +77,6 @@ export class Week {
     return `results/week-${this.number}`;
   }
 
-  /** Returns a student and their teammates. */
-  getTeam(student: Student): Student[] {
-    const team = this.teams.get(student);
-    return team ? this.students.filter((one) => this.teams.get(one) === team) : [student];
-  }
-
-  /** Moves a student to the host's team, or to none. What their old team was given stays behind. */
-  move(student: Student, host: Student | undefined): void {
-    if (this.marks.get(student)?.team) this.marks.delete(student);
-    this.teamDays.delete(student);
-    this.teams.delete(student);
-    if (!host) return;
-    const team = this.teams.get(host) ?? this.#unusedTeamNames.shift()!;
-    this.teams.set(host, team).set(student, team);
-  }
-
   /** Lists a team's uploads, except those that were replaced before anyone downloaded them. */
   listUploads(student: Student): Upload[] {
     const isKept = (upload: Upload) =>
@@ -127,8 +84,7 @@ export class Week {
       upload.isEmailed ||
       this.#downloaded.has(upload) ||
       upload === this.findUpload(upload.student);
-    const team = this.getTeam(student);
-    return this.uploads.filter((upload) => team.includes(upload.student) && isKept(upload));
+    return this.uploads.filter((one) => this.getTeam(one.student).includes(student) && isKept(one));
   }
 
   /** Commits an upload's code now, after a comment that's different each time. */
@@ -174,7 +130,7 @@ export class Week {
         return {
           ...this.#getRosterRow(student),
           ...(this.enteredTimes.size > 0 && { submitted }),
-          Team: this.teams.get(student) ?? '',
+          Team: this.teams.get(student)?.name ?? '',
           Extension: student.extraDays > 0 ? `${student.extraDays}d` : '',
           Notes: student.hasDoctorsNote ? "doctor's note" : '',
         };
@@ -204,6 +160,11 @@ export class Week {
     const path = join(this.dir, `download-${this.nowMs}.zip`);
     writeZip(path, files, this.nowMs);
     return path;
+  }
+
+  isEntryOf(student: Student, entry: string): boolean {
+    const serials = this.uploads.flatMap((one) => (one.student === student ? one.serial : []));
+    return new RegExp([student.first, getLogin(student), ...serials].join('|'), 'i').test(entry);
   }
 
   #getEntryName({ student, serial, submittedMs }: Upload): string {
