@@ -3,7 +3,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { type AssignmentTimeZones, formatDateTime } from '../assignment/format-date-time.ts';
 import type { TeamLogs } from '../teams/read-teams.ts';
 import type { UploadTime } from '../times/upload-time.ts';
-import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
+import type { LearnerSubmissions, LoadedAttempt, Partner } from './class-submissions.ts';
 import { listUploadTimes } from './class-submissions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';
 import type { Findings } from './findings.ts';
@@ -16,6 +16,7 @@ export interface Preview extends Findings {
   readonly learners: readonly string[];
   readonly skipped: readonly string[];
   readonly submitted: readonly LearnerSubmissions[];
+  readonly partners: readonly Partner[];
   readonly logs: TeamLogs;
 }
 
@@ -36,6 +37,7 @@ export async function previewClass(
       ),
       skipped: submitted.skipped,
       submitted: submitted.learners,
+      partners: submitted.partners,
       logs,
     };
   } finally {

@@ -19,12 +19,13 @@ export function translateTeams(
     .map(createTranslator(theirs.teams, mine.teams, getId))
     .map((row: Row) => {
       const copies = known.get(hashRow(row)) ?? [];
-      return { row, my: copies.find(({ learner }) => learner === getId(row.learner)) ?? copies[0] };
+      const my = copies.find(({ learner }) => learner === getId(row.learner)) ?? copies[0];
+      return { row, my, copies };
     });
   const shared = pairs.filter(({ row, my }) => row.team && row.entries && my?.team && my.entries);
-  return pairs.map(({ row, my }) => {
+  return pairs.map(({ row, my, copies }) => {
     if (!teamTables.some((table) => table === row.table)) return row;
-    if (my) return { ...row, team: my.team, entries: my.entries } as Row;
+    if (my) return { ...row, team: joinTeams(row, my, copies), entries: my.entries } as Row;
     const { entries } = row;
     if (!entries || row.table === 'extensions') return row;
     // A new mark replaces the shared ones that its author saw, whichever upload I have them down for.
@@ -34,4 +35,11 @@ export function translateTeams(
       entries: [...new Set([...entries, ...seen.map(({ my }) => my!.entries![0]!)])],
     };
   });
+}
+
+/** Whoever I left out stays out. But a member whom they don't list has it as a newcomer there. */
+function joinTeams(theirs: Row, { team }: Row, copies: readonly Row[]): Row['team'] {
+  const isListed = (id: string): boolean =>
+    theirs.team?.members.includes(id) || !copies.some(({ learner }) => learner === id);
+  return team && { ...team, members: team.members.filter(isListed) };
 }

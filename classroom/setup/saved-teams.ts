@@ -95,13 +95,11 @@ export function describeMoves(
 }
 
 /** Lists the students whose grade waits until the teacher says who works with whom. */
-function listWaiting({ questions, submitted }: Preview): Set<string> {
-  const asked = new Set(questions.flatMap(({ learners }) => learners));
-  const isWaiting = ({ person, attempts, possibleMatches }: LearnerSubmissions): boolean =>
-    attempts.length === 0 && (asked.has(person.id) || possibleMatches.length > 0);
+function listWaiting({ questions, partners, submitted }: Preview): Set<string> {
   return new Set([
     ...questions.flatMap(({ about, learners }) => (about === 'groups' ? learners : [])),
-    ...submitted.filter(isWaiting).map(({ person }) => person.id),
+    ...partners.map(({ learner }) => learner),
+    ...submitted.flatMap(({ person, possibleMatches }) => (possibleMatches[0] ? person.id : [])),
   ]);
 }
 
