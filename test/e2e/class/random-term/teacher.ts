@@ -51,7 +51,9 @@ export class Teacher {
   async expectTeamQuestion(week: Week, affected: readonly Student[]): Promise<void> {
     const { code, err } = await this.computer.run(['grade'], { out: week.out, students: [] });
     const subjects = err.match(/^ {2}.*? would (get|lose)/gm) ?? [];
-    expect(this.#listNamed(subjects.join()), 'the students in the question').toEqual(affected);
+    expect(this.#listNamed(subjects.join()), 'the students in the question').toEqual(
+      this.students.filter((one) => affected.includes(one)),
+    );
     expect(err.split('roster=saved').length - 1).toBe(affected.length > 0 ? 1 : 0);
     expect(code === 2).toBe(affected.length > 0);
   }
