@@ -64,9 +64,10 @@ export async function mergeEarlierUploads(
       if (!hasWork && !leaver) continue;
       const hasJustLeft = leaver?.group !== undefined;
       const isLeftBehind = hasJustLeft && !present.has(one.key + one.name);
-      const formerTeam = hasJustLeft
-        ? findFormerTeam(history.learners, (its) => isSameUpload(its, one))
-        : one.formerTeam;
+      const formerTeam =
+        hasJustLeft || one.formerTeam
+          ? findFormerTeam(history.learners, (its) => isSameUpload(its, one))
+          : undefined;
       if (one.files.length === 0 || isCurrent(one, attempts, earlier)) continue;
       // An upload that is still among the submissions has turned out to be someone else's.
       const isReplaced = relation === 'another' && !present.has(one.key + one.name);

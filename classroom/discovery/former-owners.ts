@@ -9,7 +9,7 @@ import type { Team } from '../teams/teams.ts';
 import type { UploadRecord } from '../times/upload-record.ts';
 import type { KnownUploads } from './class-submissions.ts';
 
-/** Returns the team that had a stored upload when its name last matched, if it was a team's. */
+/** Returns the team that a stored upload belongs to, if it's a team's. */
 export function findFormerTeam(
   history: readonly KnownUploads[],
   isUpload: (upload: UploadRecord) => boolean,
@@ -18,7 +18,12 @@ export function findFormerTeam(
   const [first] = sharers;
   if (!first) return undefined;
   const team = { name: first.group!, members: sharers.map(({ id }) => id) };
-  return first.uploads.find(isUpload)!.formerTeam ?? (team.name || sharers[1] ? team : undefined);
+  const { formerTeam } = first.uploads.find(isUpload)!;
+  if (!formerTeam) return team.name || sharers[1] ? team : undefined;
+  // The team lives on if it has kept its name or its members. Otherwise, it may yet come back.
+  const isSame =
+    team.name === formerTeam.name || team.members.every((id) => formerTeam.members.includes(id));
+  return team.name && isSame ? team : formerTeam;
 }
 
 /**

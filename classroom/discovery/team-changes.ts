@@ -5,7 +5,7 @@ import { joinTeamName } from '../teams/team-names.ts';
 import { areRosterTeammates } from '../teams/teams.ts';
 import type { UploadRecord } from '../times/upload-record.ts';
 import type { LearnerSubmissions } from './class-submissions.ts';
-import { listSuccessors } from './former-owners.ts';
+import { findFormerTeam, listSuccessors } from './former-owners.ts';
 import { createDocumentOwnerFinder } from './likely-owners.ts';
 
 /** Lists the stored uploads that belong to a student's present team, oldest first. */
@@ -37,7 +37,10 @@ function listAuthors(
   const findNamed = createDocumentOwnerFinder(sharers.map((one) => ({ ...one, submissions: [] })));
   const named = findNamed(upload.name, false);
   const people = learners.map(({ person }) => person);
-  const successors = upload.formerTeam ? listSuccessors(upload.formerTeam, people) : [];
+  const histories = sharers.map(({ history }) => history!);
+  const formerTeam =
+    upload.formerTeam && findFormerTeam(histories, ({ key }) => key === upload.key);
+  const successors = formerTeam ? listSuccessors(formerTeam, people) : [];
   const hasAuthor =
     named.length > 0 || sharers.filter((one) => findRecord(one)?.isOwn).length === 1;
   if (!hasAuthor && successors.length > 0)

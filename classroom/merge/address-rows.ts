@@ -58,6 +58,11 @@ export function restateTeamWinners(
   });
 }
 
+/** A team's change that has lost a conflict only stays on record, and follows no work. */
+export function detach(entry: Entry): Entry {
+  return isOwn(entry.row) ? entry : { ...entry, row: { ...entry.row, entries: [] } as Adjustment };
+}
+
 function isOwn(row: Adjustment): boolean {
   return !('team' in row && row.team);
 }

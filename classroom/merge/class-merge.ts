@@ -10,7 +10,7 @@ import { getAuthorName } from '../store/author.ts';
 import type { Fact } from '../store/fact-schemas.ts';
 import { shareStore } from '../store/open-store.ts';
 import { replayAdditions } from './additions.ts';
-import { createAddresser, restateTeamWinners } from './address-rows.ts';
+import { createAddresser, detach, restateTeamWinners } from './address-rows.ts';
 import { type ClassPair, pairClasses, translateRows } from './class-pair.ts';
 import { type ClassSnapshot, formatStudent } from './class-snapshot.ts';
 import { importCommentedFiles } from './commented-jobs.ts';
@@ -87,8 +87,11 @@ export class ClassMerge {
     );
     const attribution = { atMs: Date.now(), author: getAuthorName() };
     const settlements = [...merge.discarded.map(toRemoval), ...merge.repeated];
+    const rejected = merge.settled.flatMap((one) =>
+      one.mine.some((entry) => merge.repeated.includes(entry)) ? one.theirs : [],
+    );
     const merged = [
-      ...merge.added,
+      ...merge.added.map((entry) => (rejected.includes(entry) ? detach(entry) : entry)),
       ...settlements.map((entry) => ({ ...entry, row: { ...entry.row, ...attribution } })),
     ];
     const entries = [...merged, ...restateTeamWinners(merged, merge.settled, pair.mine.teams)];

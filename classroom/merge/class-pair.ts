@@ -3,7 +3,9 @@ import { isSameAssignment } from '../assignment/is-different-assignment.ts';
 import { getOriginalWorth } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Adjustment } from '../store/adjustments.ts';
+import { createTranslator } from '../teams/follow-work.ts';
 import { hasHolders } from './address-rows.ts';
+import { alignChanges } from './align-changes.ts';
 import {
   type ClassSnapshot,
   formatStudent,
@@ -11,7 +13,6 @@ import {
   readSnapshot,
 } from './class-snapshot.ts';
 import { type ChoiceRow, hashRow, isChoice } from './read-entries.ts';
-import { translateTeams } from './translate-teams.ts';
 
 /** A class and a colleague's copy of it. */
 export interface ClassPair {
@@ -51,7 +52,8 @@ export function translateRows(pair: ClassPair): {
   const lastChoices = new Map(theirs.log.filter(isChoice).map((row) => [row.learner, row]));
   const getId = (id: string): string => ids.get(id) ?? `${id} (only in the copy)`;
   const skipped = new Set<string>();
-  const rows = translateTeams(mine, theirs, getId).flatMap((row): Adjustment[] => {
+  const translate = createTranslator(theirs.teams, mine.teams, getId);
+  const rows = theirs.log.map(translate).flatMap((row): Adjustment[] => {
     const skip = (reason: string) => {
       if (!known.has(hashRow(row))) skipped.add(`${formatStudent(theirs, row.learner)}: ${reason}`);
       return [];
@@ -67,7 +69,7 @@ export function translateRows(pair: ClassPair): {
       return skip("the chosen attempt is an upload that you don't have");
     return [{ ...row, learner, value: translateAttempt(pair, row) ?? row.value }];
   });
-  return { rows, skipped: [...skipped] };
+  return { rows: alignChanges(rows, mine.log), skipped: [...skipped] };
 }
 
 function translateAttempt(

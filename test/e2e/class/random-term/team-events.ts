@@ -19,10 +19,7 @@ const edits = {
   },
   leave: ({ week, student }) => week.move([student], undefined),
   swap({ week, student, pick }) {
-    const other = pick(listOutsiders(week, student));
-    const team = week.teams.get(other);
-    week.move([other], week.teams.get(student));
-    week.move([student], team);
+    week.swap(student, pick(listOutsiders(week, student)));
   },
   rename({ week, student }) {
     week.teams.get(student)!.name = week.createTeam().name;

@@ -38,6 +38,8 @@ export interface Grant {
 export abstract class TeamRoster {
   /** A student who drops the class stays in here, because their team keeps their work. */
   teams = new Map<Student, Team | undefined>();
+  /** The last members of a dropout's dissolved team, who take its work wherever they go. */
+  #carriers = new Map<Student, Student[]>();
   #teamCount = 0;
 
   abstract get students(): Student[];
@@ -45,30 +47,54 @@ export abstract class TeamRoster {
   /** Returns a student and their teammates. */
   getTeam(student: Student): Student[] {
     const team = this.teams.get(student);
-    return team ? this.students.filter((one) => this.teams.get(one) === team) : [student];
+    if (team) return this.students.filter((one) => this.teams.get(one) === team);
+    return this.#carriers.get(student) ?? [student];
   }
 
   createTeam(): Team {
     return { name: `Quorum ${++this.#teamCount}` };
   }
 
-  /** Moves students to a team, or to none. The last to leave a team take along the work it kept. */
+  /** Moves students to a team, or to none. */
   move(students: readonly Student[], team: Team | undefined): void {
-    for (const student of students) {
-      const isLast = this.getTeam(student).length === 1;
-      const dropouts = [...this.teams.keys()].filter(
-        (one) => !this.students.includes(one) && this.getTeam(one).includes(student),
-      );
-      for (const one of [student, ...(isLast ? dropouts : [])]) this.teams.set(one, team);
+    this.#apply(new Map(students.map((student) => [student, team])));
+  }
+
+  swap(a: Student, b: Student): void {
+    this.#apply(
+      new Map([
+        [a, this.teams.get(b)],
+        [b, this.teams.get(a)],
+      ]),
+    );
+  }
+
+  /** A dropout's work stays with their team's name, unless its members leave together or end it. */
+  #apply(moves: ReadonlyMap<Student, Team | undefined>): void {
+    const dropouts = [...this.teams.keys()].filter((one) => !this.students.includes(one));
+    const before = dropouts.map((one) => this.#carriers.get(one) ?? this.getTeam(one));
+    for (const [student, team] of moves) this.teams.set(student, team);
+    for (const [index, dropout] of dropouts.entries()) {
+      const carriers = before[index]!.filter((one) => this.students.includes(one));
+      if (!carriers[0] || !carriers.every((one) => moves.has(one))) continue;
+      const team = this.teams.get(carriers[0]);
+      const isRename = team && this.getTeam(carriers[0]).length === carriers.length;
+      const livesOn = !this.#carriers.has(dropout) && this.getTeam(dropout).length > 0;
+      if (livesOn && !isRename) continue;
+      this.teams.set(dropout, team);
+      if (isRename) this.#carriers.delete(dropout);
+      else this.#carriers.set(dropout, carriers);
     }
   }
 
   /** Returns a function that brings back the present teams and their names. */
   saveTeams(): () => void {
     const teams = new Map(this.teams);
+    const carriers = new Map(this.#carriers);
     const names = [...teams.values()].flatMap((team) => (team ? { team, name: team.name } : []));
     return () => {
       this.teams = teams;
+      this.#carriers = carriers;
       for (const { team, name } of names) team.name = name;
     };
   }
