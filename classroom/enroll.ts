@@ -15,7 +15,7 @@ import type { Findings } from './discovery/findings.ts';
 import { describeOtherAssignment } from './discovery/other-assignment.ts';
 import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/read-class.ts';
 import type { StoredTimeLookup } from './discovery/resolve-submission-times.ts';
-import { saveUploadHistory, type UploadHistory } from './discovery/upload-history.ts';
+import { saveUploadHistory } from './discovery/upload-history.ts';
 import { getAttemptNumber } from './gradebook/attempts.ts';
 import { collectEvidence, findSubmissionTime } from './gradebook/evidence.ts';
 import { type Question, toStoredQuestions } from './gradebook/questions.ts';
@@ -62,7 +62,7 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   const { submitted, findings, change, history } = await readClass(input, stored, storedTimes);
   const { learners, works, jobs } = await createRows(submitted.learners, assignment);
   const previousWorks = (await store.data.works())
-    .filter(({ learner }) => !change.hasLeft(learner) && !isDropoutsRow(learner, history))
+    .filter(({ learner }) => !change.hasLeft(learner))
     .map((work) => ({
       ...work,
       learner: change.getCurrentId(work.learner),
@@ -98,14 +98,6 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
     await data.facts.set('notes', notes);
     return { learners: learners.length, ...findings, notes };
   });
-}
-
-/** The entry of a student who drops the class gets a row of its own, until a download lacks it. */
-function isDropoutsRow(id: string, { learners }: UploadHistory): boolean {
-  const row = learners.findLast((one) => one.id === id && !one.isListed);
-  const dropouts = learners.filter(({ isListed, group }) => isListed && group === undefined);
-  const keys = dropouts.flatMap(({ uploads }) => uploads.map(({ key, name }) => key + name));
-  return row?.uploads.some(({ key, name }) => keys.includes(key + name)) ?? false;
 }
 
 /** What to store for some learners, and the jobs that grade their work. */

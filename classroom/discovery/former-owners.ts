@@ -63,9 +63,15 @@ function assignToFormerTeam(
   roster: readonly RosterLearner[],
   history: readonly KnownUploads[],
 ): Submission {
-  const formerTeam = findFormerTeam(history, ({ name }) => submission.names.includes(name));
-  const [first, second] = formerTeam ? listSuccessors(formerTeam, roster) : [];
-  if (!formerTeam || !first) return submission;
+  const isUpload = ({ name }: UploadRecord): boolean => submission.names.includes(name);
+  const formerTeam = findFormerTeam(history, isUpload);
+  if (!formerTeam) return submission;
+  // Its uploader may only have a new name.
+  const authors = history.filter(({ uploads }) => uploads.find(isUpload)?.isOwn);
+  const author = authors.length === 1 && roster.find(({ id }) => id === authors[0]!.id);
+  if (author) return { ...submission, formerTeam, assignedId: author.id };
+  const [first, second] = listSuccessors(formerTeam, roster);
+  if (!first) return submission;
   if (first.group) return { ...submission, formerTeam, assignedTeam: first.group };
   // The others share it anyway if they're named on the entry, or have a folder together.
   const folders = submission.attempts.map(({ path }) => basename(dirname(path)));

@@ -151,8 +151,7 @@ function isOwn(
   attempt: LoadedAttempt,
   { ownSubmissions = [], history }: LearnerSubmissions,
 ): boolean {
-  if (attempt.formerTeam && !attempt.origin) return false;
-  if (attempt.origin === 'kept')
+  if (attempt.origin === 'kept' || attempt.formerTeam)
     return Boolean(
       history?.uploads.find(({ key, name }) => key === attempt.key && name === attempt.name)?.isOwn,
     );

@@ -71,9 +71,10 @@ export class RosterChange {
     return owner ? this.#getId(owner) : previousId;
   }
 
-  /** Returns whether a student was on the last run's roster, and is no longer in the class. */
+  /** Returns whether a student was on an earlier roster, and is no longer in the class. */
   hasLeft(previousId: string): boolean {
-    return this.#hasLeft(this.#getPrevious(previousId));
+    const wasListed = this.history.rosters.some((_, index) => this.history.find(index, previousId));
+    return wasListed && !this.#find(this.#getPrevious(previousId));
   }
 
   /** Gives a student's stored uploads this run's id. */
