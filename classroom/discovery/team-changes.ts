@@ -25,7 +25,7 @@ export function listTeamUploads(
   return team.some(hasMoved) ? distinct.sort((a, b) => getSeenMs(a) - getSeenMs(b)) : distinct;
 }
 
-/** Narrows down those who shared an upload: by its uploader or name, by who hands in work, and by who stayed. */
+/** Says whose an upload is. Older releases didn't record its uploader, so other clues stand in. */
 function listAuthors(
   upload: UploadRecord,
   learners: readonly LearnerSubmissions[],
@@ -63,6 +63,7 @@ function identify({ key, name, upload }: UploadRecord): string {
   return [key, name, upload].join('\n');
 }
 
+/** A student who is new to the class had no team. */
 function hasMoved({ person, history }: LearnerSubmissions): boolean {
-  return history?.group !== undefined && history.group !== person.group;
+  return (history?.group ?? '') !== person.group;
 }

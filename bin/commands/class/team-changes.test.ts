@@ -85,6 +85,19 @@ describe("a team's marks", () => {
     expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 0]);
   });
 
+  it("reach a student who is new to the class, along with the team's earlier uploads", async () => {
+    await regrade('Red Red Blue Blue Green x');
+    await markBoth();
+    const files = {
+      [`Ada Abel/${exercise}.ts`]: code('Again'),
+      [`Cy Cole/${exercise}.ts`]: code('Cy'),
+    };
+    await writeZip(join(folder, 'new.zip'), files);
+    await run('grade', 'new.zip');
+    expect(await regrade('Red Red Blue Blue Green Red')).toMatchObject({ code: 0 });
+    expect((await readRows())[5]).toMatchObject({ total: 7, cells: [{ attempts: 2 }] });
+  });
+
   it('include comments, which a leaver no longer sees', async () => {
     await run('comment', 'red', 'Well done');
     await run('comment', 'red', exercise, '2', 'Why?');
