@@ -65,7 +65,7 @@ export function findLanguage(tag: string, variable?: string): string {
  */
 export function readLanguageSetting(flag?: string): string | undefined {
   try {
-    const workspace = tryFindWorkspace({ from: process.cwd(), flag });
+    const workspace = tryFindWorkspace({ from: process.cwd(), flag, toRead: true });
     return workspace ? peekProgress(workspace)?.language : undefined;
   } catch {
     return undefined;

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import {
+  appendFileSync,
   chmodSync,
   copyFileSync,
   cpSync,
@@ -518,6 +519,15 @@ describe('bad input', () => {
     expect(reader).toEqual({ code: 2, stderr: expect.stringMatching(/not writable|read-only/) });
     expect(existsSync(join(workspace, '.course', 'progress.json'))).toBe(false);
   });
+
+  it.each(['brief', 'list', 'list --json', 'hint --opened', 'guide', 'cluster goal'])(
+    '%s works in a read-only workspace, even after an edit',
+    (command) => {
+      createWorkspace();
+      appendFileSync(join(workspace, 'start/warm-up.ts'), 'export const edited = true;\n');
+      expect(runReadOnly(command.split(' ')).code).toBe(0);
+    },
+  );
 
   it('open starts the editor at the TODO of the first step', async () => {
     createWorkspace();

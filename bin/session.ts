@@ -29,6 +29,15 @@ export async function openSession(
   return startSession(course, findWorkspace(search));
 }
 
+/** Like `openSession`, for a command that also works if it can't write. */
+export async function openSessionToRead(
+  flag: string | undefined,
+  language?: string,
+): Promise<LearnerSession> {
+  const search = { from: process.cwd(), flag, courseVersion, toRead: true };
+  return startSession(await readCourseOutline(courseRoot, language), findWorkspace(search));
+}
+
 /** Like `openSession`, for a workspace that has already been found. */
 export async function startSession(
   course: CourseOutline,

@@ -8,6 +8,7 @@ import {
   hasLostPass,
   hasPassed,
   isGraderFailure,
+  isReadOnlyError,
   isStarted,
   type LearnerSession,
   noProgress,
@@ -37,6 +38,7 @@ export async function readCurrentProgress(scope: StatusScope, grader?: Grader): 
   const { stderr, env } = process;
   const canErase = stderr.isTTY && env.TERM !== 'dumb' && !isScreenReader(env);
   let isLineShown = false;
+  let isReadOnly = false;
   const showProgress: RegradeListener = (message, total) => {
     if (isLineShown) stderr.write(clearLine);
     if (canErase) printText(message, stderr);
@@ -49,10 +51,16 @@ export async function readCurrentProgress(scope: StatusScope, grader?: Grader): 
     );
   } catch (error) {
     // A broken installation shouldn't hide the rest of the progress. It's reported below.
-    if (error instanceof UsageError || !describeSystemError(error)) throw error;
+    isReadOnly = isReadOnlyError(error);
+    if (!isReadOnly && (error instanceof UsageError || !describeSystemError(error))) throw error;
   } finally {
     if (isLineShown) stderr.write(clearLine);
   }
+  if (isReadOnly)
+    printText(
+      `${t('The workspace is read-only, so this shows the last saved results.')}\n`,
+      stderr,
+    );
   const progress = scope.progress.read();
   const ungraded = scope.catalog.find(({ id }) => isGraderFailure(exerciseProgress(progress, id)));
   if (ungraded) {

@@ -11,7 +11,7 @@ export {
   formatUnifiedDiff,
 } from './diff.ts';
 export { createFile } from './disk/create-file.ts';
-export { unlessMissing, withDiskErrors } from './disk/disk-errors.ts';
+export { isReadOnlyError, unlessMissing, withDiskErrors } from './disk/disk-errors.ts';
 export { findUnwritable } from './disk/permissions.ts';
 export { checkWorkspaceExists } from './disk/state-lock.ts';
 export { chooseEditor, type Editor, getEditorCommand, openInEditor } from './editor.ts';

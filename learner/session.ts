@@ -5,6 +5,7 @@ import { readBuildStamp, UsageError } from '../platform/index.ts';
 import { t } from '../text/messages.ts';
 import { findClonedWorkspace } from './cloned-workspace.ts';
 import { type CourseContents, createWorkspace, refreshWorkspace } from './create-workspace.ts';
+import { unlessReadOnly } from './disk/disk-errors.ts';
 import type { CourseOutline } from './outline/course-outline.ts';
 import { currentExercise } from './outline/next-item.ts';
 import type { Outline } from './outline/outline.ts';
@@ -62,7 +63,10 @@ export function createLearnerSession(
   workspace: Workspace,
   earlierNotice: string | null = null,
 ): LearnerSession {
-  const { created, needsUpdate } = refreshWorkspace(workspace, courseContents(catalog));
+  const { created, needsUpdate } = unlessReadOnly(
+    () => refreshWorkspace(workspace, courseContents(catalog)),
+    { created: [] },
+  );
   const progress = openProgress(workspace);
   progress.read();
   const missing = describeLostFiles(workspace, listMissingFiles(workspace, catalog), process.cwd());

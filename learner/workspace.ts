@@ -35,6 +35,8 @@ export interface WorkspaceSearch {
   readonly flag?: string | undefined;
   /** If set, a workspace from a newer course version is rejected. */
   readonly courseVersion?: string;
+  /** Accepts a workspace that can't be written to, as in an assistant's sandbox. */
+  readonly toRead?: boolean | undefined;
 }
 
 export { infoPath, isWorkspace, stateFolder, statePath };
@@ -205,7 +207,7 @@ function openNamedWorkspace(dir: string, search: WorkspaceSearch): Workspace {
   return openWorkspace(dir, search);
 }
 
-function openWorkspace(dir: string, { from, courseVersion }: WorkspaceSearch): Workspace {
+function openWorkspace(dir: string, { from, courseVersion, toRead }: WorkspaceSearch): Workspace {
   const info = readWorkspaceInfo(infoPath(dir));
   if (!info)
     throw new UsageError(
@@ -222,7 +224,7 @@ function openWorkspace(dir: string, { from, courseVersion }: WorkspaceSearch): W
       ),
     );
   if (courseVersion !== undefined) checkVersion(dir, info, courseVersion);
-  withDiskErrors(dir, () => accessSync(statePath(dir), constants.W_OK));
+  if (!toRead) withDiskErrors(dir, () => accessSync(statePath(dir), constants.W_OK));
   return { dir, id: info.id, courseVersion: info.courseVersion };
 }
 

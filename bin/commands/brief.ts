@@ -9,7 +9,7 @@ import { courseRoot } from '../../grader/index.ts';
 import { findExercise } from '../../presenter/index.ts';
 import { renderLines } from '../../text/index.ts';
 import { getActiveLanguage, loadWording } from '../choose-language.ts';
-import { openSession } from '../session.ts';
+import { openSessionToRead } from '../session.ts';
 import { findDefaultExercise } from '../status.ts';
 import { getPageStyle, printColored } from '../terminal.ts';
 
@@ -20,7 +20,7 @@ export async function brief(
 ): Promise<void> {
   const exercise = name
     ? findExercise(readCatalog(courseRoot), name)
-    : await findDefaultExercise(await openSession(options.workspace));
+    : await findDefaultExercise(await openSessionToRead(options.workspace));
   await printMarkdown(readTextFile(exercise, 'brief', getActiveLanguage()));
 }
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { builtWords, renderBuiltPage, saveBuiltPage } from '../../presenter/index.ts';
 import { getActiveLanguage } from '../choose-language.ts';
-import { openSession } from '../session.ts';
+import { openSessionToRead } from '../session.ts';
 import { readCurrentProgress } from '../status.ts';
 import { printData, printText } from '../terminal.ts';
 
@@ -11,7 +11,7 @@ import { printData, printText } from '../terminal.ts';
  */
 export async function built(options: { workspace?: string; save?: boolean }): Promise<void> {
   const language = getActiveLanguage();
-  const session = await openSession(options.workspace, language);
+  const session = await openSessionToRead(options.workspace, language);
   await readCurrentProgress(session);
   const page = renderBuiltPage(session);
   if (!options.save) return void printData(page);

@@ -9,7 +9,7 @@ import { UsageError } from '../../platform/index.ts';
 import { findExercise } from '../../presenter/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { getActiveLanguage } from '../choose-language.ts';
-import { openSession } from '../session.ts';
+import { openSessionToRead } from '../session.ts';
 import { findDefaultExercise } from '../status.ts';
 import { printMarkdown } from './brief.ts';
 
@@ -24,7 +24,7 @@ export async function guide(
   const catalog = readCatalog(courseRoot);
   const exercise = name
     ? findExercise(catalog, name)
-    : await findDefaultExercise(await openSession(options.workspace));
+    : await findDefaultExercise(await openSessionToRead(options.workspace));
   const preferredLanguage = getActiveLanguage();
   const content = readGuide(exercise, preferredLanguage);
   if (!content)

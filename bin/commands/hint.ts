@@ -27,7 +27,7 @@ import { adviseAfterHints, evaluateBySteps, suggestHintGroup } from '../../prese
 import { joinBlocks, line, plainText, renderLines, wrapLine } from '../../text/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { getActiveLanguage, loadWording } from '../choose-language.ts';
-import { openSession } from '../session.ts';
+import { openSession, openSessionToRead } from '../session.ts';
 import { readCurrentProgress, resolveExercise } from '../status.ts';
 import { getPageStyle, printColored, printText } from '../terminal.ts';
 import { addWorkspaceFlag } from './workspace-flag.ts';
@@ -46,7 +46,7 @@ export async function hint(
 ): Promise<void> {
   if (id && levelArg === undefined && /^\d+$/.test(id)) return hint(undefined, id, options);
   const preferredLanguage = getActiveLanguage();
-  const session = await openSession(options.workspace);
+  const session = await (options.opened ? openSessionToRead : openSession)(options.workspace);
   const exercise = await resolveExercise(session, id);
   const file = readTextFile(exercise, 'hints', preferredLanguage);
   if (options.opened) return printOpenedHints(session, exercise, file);

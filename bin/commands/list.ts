@@ -35,7 +35,12 @@ interface ListOptions {
  */
 export async function list({ all, json, workspace }: ListOptions): Promise<void> {
   const course = await readCourseOutline(courseRoot, getActiveLanguage());
-  const found = tryFindWorkspace({ from: process.cwd(), flag: workspace, courseVersion });
+  const found = tryFindWorkspace({
+    from: process.cwd(),
+    flag: workspace,
+    courseVersion,
+    toRead: true,
+  });
   const session = found && (await startSession(course, found));
   const { outline } = session ?? course;
   const getVerdict: VerdictLookup = (exercise) => found && readVerdict(found, exercise);

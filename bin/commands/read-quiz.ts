@@ -83,7 +83,7 @@ async function readCheckpointQuiz(
 ): Promise<Quiz<ReviewQuestion>> {
   const { outline, wording } = await readCourseOutline(courseRoot, language);
   const milestone = findMilestone(outline, id);
-  const found = tryFindWorkspace({ from: process.cwd(), flag: workspace });
+  const found = tryFindWorkspace({ from: process.cwd(), flag: workspace, toRead: true });
   const progress = found ? openProgress(found).read() : noProgress;
   const heads = readLessonHeads(courseRoot, language);
   const glossary = readGlossary(courseRoot, language);

@@ -15,7 +15,7 @@ import {
 import { type Line, line, renderLines } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { renderDeclaration, renderTypeList } from '../kit-types/render-types.ts';
-import { openSession } from '../session.ts';
+import { openSessionToRead } from '../session.ts';
 import { findDefaultExercise } from '../status.ts';
 import { getPageStyle, printColored, printJson } from '../terminal.ts';
 
@@ -31,7 +31,7 @@ export async function types(name: string | undefined, options: TypesOptions): Pr
   if (type) return options.json ? printJson(type) : printType(type, kit);
   const exercise =
     name === undefined
-      ? await findDefaultExercise(await openSession(options.workspace))
+      ? await findDefaultExercise(await openSessionToRead(options.workspace))
       : findExerciseOrSuggestType(name, kit);
   const stub = readFileSync(join(exercise.dir, publicFiles.stub), 'utf8');
   const imports = listKitImports(stub).map((each) => kit.get(each)!);

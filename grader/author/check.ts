@@ -18,7 +18,7 @@ import { checkSimulation } from './check-simulation.ts';
 import { checkEffort } from './effort.ts';
 import { createFailingSolutionError } from './failing-solution-error.ts';
 import { checkScore } from './score.ts';
-import { checkSourceLinks } from './source-links.ts';
+import { checkExerciseLinks } from './source-links.ts';
 import { VariantGrader } from './variant-grader.ts';
 
 /** A problem with an exercise: its location, a description and a suggested fix. */
@@ -75,9 +75,7 @@ export async function checkExercise(
       ...(mutants ? await checkMutants(exercise, variantGrader, record) : []),
       ...(exercise.open ? checkDesignCount(exercise) : await checkScore(exercise)),
       ...warnIfCustom(exercise, checkEffort(exercise)),
-      ...[publicFiles.brief, publicFiles.stub].flatMap((name) =>
-        warnIfCustom(exercise, checkSourceLinks(join(exercise.dir, name))),
-      ),
+      ...warnIfCustom(exercise, checkExerciseLinks(exercise.dir)),
       ...(await checkSimulation(exercise, catalog)),
     ];
   } finally {

@@ -1,5 +1,6 @@
-import { readFileSync } from 'node:fs';
-import { AuthorError } from '../../exercises/index.ts';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { AuthorError, publicFiles } from '../../exercises/index.ts';
 import { upstreamTags } from './upstream-tags.ts';
 
 const sourceFilePattern = /\w[\w./-]*\.(?:go|c|rb|proto)(?![\w(-])/g;
@@ -16,17 +17,32 @@ interface SourceLink {
 
 /**
  * Checks that every upstream file mentioned in a lesson, brief or stub has a link to it at its
- * project's tag.
+ * project's tag. A link in `guide` will do too.
  */
-export function checkSourceLinks(file: string, text = readFileSync(file, 'utf8')): AuthorError[] {
+export function checkSourceLinks(
+  file: string,
+  text = readFileSync(file, 'utf8'),
+  guide = '',
+): AuthorError[] {
   const links = readLinks(text);
+  const known = [...links, ...readLinks(guide)];
   const unlinked = listMentionedFiles(text, file.endsWith('.ts')).filter(
-    (name) => !links.some(({ repository, path }) => `${repository}/${path}`.endsWith(`/${name}`)),
+    (name) => !known.some(({ repository, path }) => `${repository}/${path}`.endsWith(`/${name}`)),
   );
   const fix = 'add https://github.com/<repository>/blob/<tag>/<path> (in a stub, on its own line)';
   return [
     ...unlinked.map((name) => new AuthorError(file, '', `mentions ${name} without a link`, fix)),
     ...links.flatMap((link) => checkLinkTag(file, link)),
+  ];
+}
+
+/** Checks an exercise's brief and stub. A URL clutters a stub, so it can leave that to the guide. */
+export function checkExerciseLinks(dir: string): AuthorError[] {
+  const guidePath = join(dir, 'guide.md');
+  const guide = existsSync(guidePath) ? readFileSync(guidePath, 'utf8') : '';
+  return [
+    ...checkSourceLinks(join(dir, publicFiles.brief)),
+    ...checkSourceLinks(join(dir, publicFiles.stub), undefined, guide),
   ];
 }
 

@@ -2,6 +2,7 @@
 // the test suite. A request loads the learner's file or runs steps on it: a call, a constructor
 // call, or a property read or write. When the learner's code calls back into the suite, a query
 // travels the other way.
+import { seededRandom } from 'course/kit';
 import { missingExportError, missingFunctionError } from './missing-member.ts';
 import type { ModuleFile, Outcome, Request, SandboxQuery, Step, Target } from './protocol.ts';
 import type { RealmHost } from './realm/realm-host.ts';
@@ -79,6 +80,9 @@ class LearnerFile {
     setPrintedChars(request.printedChars ?? 0);
     switch (request.op) {
       case 'load':
+        // The same file must always earn the same points. A cluster's bundle has no types, and isn't
+        // seeded, because it would generate the same names after every restart.
+        if (request.types) Math.random = seededRandom(1).next;
         if (request.watching) this.watcher = new CallWatcher();
         if (request.watching === 'forgetting') this.fileToReload = request;
         return this.outcomeOf(() => this.load(request));

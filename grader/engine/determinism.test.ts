@@ -105,3 +105,11 @@ describe('grading many submissions', () => {
     }
   });
 });
+
+it('gives a file that calls Math.random the same verdict every time', async () => {
+  const text = `${readReferenceSource(exercise)}\nthrow new Error(\`drew \${Math.random()}\`);\n`;
+  const root = createWorkspace('random', text);
+  const verdicts = (await gradeAll([root, root, root])).map(serializeVerdict);
+  expect(verdicts[0]).toMatch(/drew 0\.\d/);
+  expect(new Set(verdicts).size).toBe(1);
+});

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { ChallengeRun } from '../../exercises/etcd/raft-log-replication/simulation/challenge-run.ts';
 import { challenges } from '../../exercises/etcd/raft-log-replication/simulation/challenges.ts';
 import type { RaftClasses } from '../../exercises/etcd/raft-log-replication/simulation/peer.ts';
+import { RaftWorld } from '../../exercises/etcd/raft-log-replication/simulation/raft-world.ts';
 import type { Frame, RaftPanel, SimulationRun } from '../../exercises/simulation/index.ts';
 import { transformLearnerFile } from '../engine/submission/learner-code.ts';
 import { loadTrusted } from './load-simulation.ts';
@@ -195,5 +196,35 @@ describe("with the learner's files in sandboxes", () => {
     const start = { do: 'choose', id: 'forgetful' } as const;
     const frames = await simulator.begin(1, [start, ...player.inputs, ...steps(20)]);
     expect(frames.at(-1)).toMatchObject({ failed: true, over: expect.stringContaining('a bug') });
+  });
+});
+
+describe('the picture and the narration', () => {
+  const start = async () => new RaftWorld(await loadClasses('reference.ts', 'reference.ts'), 1, {});
+  const listMessages = (world: RaftWorld) => (world.frame().panels![0] as RaftPanel).messages;
+
+  it.each([
+    ['cut-1', 'join-1'],
+    ['part', 'mend'],
+  ])("don't bring back a message that was drawn as lost, after %s and %s", async (cut, mend) => {
+    const world = await start();
+    world.choose(cut);
+    world.runUntil(() => listMessages(world).some(({ isCut }) => isCut), 50);
+    const messages = listMessages(world);
+    expect(messages.some(({ isCut }) => isCut)).toBe(true);
+    world.choose(mend);
+    expect(listMessages(world)).toEqual(messages.filter(({ isCut }) => !isCut));
+  });
+
+  it('only mention a heartbeat if nothing else happens', async () => {
+    const world = await start();
+    world.choose('cut-1');
+    const ticks = Array.from({ length: 80 }, () => {
+      world.step();
+      return world.narration;
+    });
+    const withHeartbeats = ticks.filter((sentences) => sentences.join().includes('heartbeat'));
+    expect(withHeartbeats.length).toBeGreaterThan(5);
+    expect(withHeartbeats.flat().every((text) => text.includes('its heartbeat'))).toBe(true);
   });
 });

@@ -47,6 +47,22 @@ export function withDiskErrors<T>(dir: string, action: () => T): T {
   }
 }
 
+/** Returns whether `withDiskErrors` threw this because the workspace can only be read. */
+export function isReadOnlyError(error: unknown): boolean {
+  const { code = '' } = ((error as Error).cause ?? {}) as NodeJS.ErrnoException;
+  return error instanceof UsageError && ['EACCES', 'EPERM', 'EROFS'].includes(code);
+}
+
+/** Runs `action`, and returns `fallback` if the workspace can only be read. */
+export function unlessReadOnly<T>(action: () => T, fallback: T): T {
+  try {
+    return action();
+  } catch (error) {
+    if (isReadOnlyError(error)) return fallback;
+    throw error;
+  }
+}
+
 /** Runs `action`, and returns `fallback` if it fails because a file or directory doesn't exist. */
 export function unlessMissing<T, U>(action: () => T, fallback: U): T | U {
   try {

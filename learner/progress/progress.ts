@@ -1,6 +1,6 @@
 import { copyFileSync, renameSync } from 'node:fs';
 import { t } from '../../text/messages.ts';
-import { unlessMissing, withDiskErrors } from '../disk/disk-errors.ts';
+import { unlessMissing, unlessReadOnly, withDiskErrors } from '../disk/disk-errors.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
 import { setAside } from '../disk/set-aside.ts';
 import { withStateLock } from '../disk/state-lock.ts';
@@ -82,8 +82,10 @@ type Notify = (text: string) => void;
 function readProgress(paths: ProgressPaths, notify: Notify): Progress {
   const saved = readState(paths.path);
   const state = saved === 'missing' && readState(paths.backup) === 'missing' ? noProgress : saved;
-  if (state !== 'missing' && !('broken' in state) && isInSync(paths.dir, state)) return state;
-  return withStateLock(paths.dir, () => update(paths, (progress) => progress, notify));
+  const synchronize = (): Progress =>
+    withStateLock(paths.dir, () => update(paths, (progress) => progress, notify));
+  if (state === 'missing' || 'broken' in state) return synchronize();
+  return isInSync(paths.dir, state) ? state : unlessReadOnly(synchronize, state);
 }
 
 function update(

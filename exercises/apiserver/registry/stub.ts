@@ -60,8 +60,6 @@ interface Target {
  * Handles all requests for one resource. It keeps no state of its own: everything is in etcd.
  *
  * Upstream: apiserver v0.32, pkg/registry/generic/registry/store.go and pkg/storage/etcd3/store.go.
- * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/registry/generic/registry/store.go
- * https://github.com/kubernetes/apiserver/blob/v0.32.0/pkg/storage/etcd3/store.go
  */
 export class Registry implements ResourceRegistry {
   readonly #strategy: ResourceStrategy;

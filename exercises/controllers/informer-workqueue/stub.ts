@@ -29,9 +29,6 @@ export interface WorkResult {
  * A cache of all objects of one resource. Notifies its handlers of every change.
  *
  * Upstream: client-go v0.32, tools/cache/delta_fifo.go (Replace), controller.go (processDeltas), shared_informer.go.
- * https://github.com/kubernetes/client-go/blob/v0.32.0/tools/cache/delta_fifo.go
- * https://github.com/kubernetes/client-go/blob/v0.32.0/tools/cache/controller.go
- * https://github.com/kubernetes/client-go/blob/v0.32.0/tools/cache/shared_informer.go
  */
 export class SharedInformer<T extends KubernetesObject = KubernetesObject> implements Informer<T> {
   // Provided, through `hasSynced`. The reflector lists and watches, and calls your #fill, #apply and #replace.
@@ -100,7 +97,6 @@ export class SharedInformer<T extends KubernetesObject = KubernetesObject> imple
  * Tracks the waiting keys, in order, and the keys that workers hold. Used by RateLimitingQueue at the end of this file.
  *
  * Upstream: client-go v0.32, util/workqueue/queue.go.
- * https://github.com/kubernetes/client-go/blob/v0.32.0/util/workqueue/queue.go
  */
 class KeyQueue implements PlainQueue {
   // TODO step 4: Add fields to track which keys are waiting and which keys workers hold.
@@ -130,7 +126,6 @@ class KeyQueue implements PlainQueue {
  * Returns a handler that adds each changed object's key to the queue, and does nothing else.
  *
  * Upstream: client-go v0.32, tools/cache/controller.go, DeletionHandlingMetaNamespaceKeyFunc.
- * https://github.com/kubernetes/client-go/blob/v0.32.0/tools/cache/controller.go
  */
 export function enqueueKeys(queue: WorkQueue): ResourceEventHandler {
   // TODO step 5, Processing keys (rule 13).

@@ -35,7 +35,6 @@ export interface LeaderElectionConfig {
  * Competes for a Lease on behalf of one replica.
  *
  * Upstream: client-go v0.34.3, tools/leaderelection/leaderelection.go.
- * https://github.com/kubernetes/client-go/blob/v0.34.3/tools/leaderelection/leaderelection.go
  */
 export class LeaderElector {
   readonly #config: LeaderElectionConfig;

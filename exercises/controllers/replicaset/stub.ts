@@ -43,7 +43,6 @@ export interface ReplicaSetDependencies {
  * Whether a Pod counts as a replica. One that has finished or is being deleted doesn't.
  *
  * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, IsPodActive.
- * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/controller_utils.go
  */
 export function isActive(pod: Pod): boolean {
   // TODO step 1, Active Pods (rule 1).
@@ -54,7 +53,6 @@ export function isActive(pod: Pod): boolean {
  * What the ReplicaSet does with a Pod in its namespace: `count` it as its own, `adopt` it, `release` it, or `leave` it alone.
  *
  * Upstream: kubernetes v1.32, pkg/controller/controller_ref_manager.go, ClaimObject.
- * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/controller_ref_manager.go
  */
 function claimOf(replicaSet: Stored<ReplicaSet>, pod: Stored<Pod>): PodClaim {
   // TODO step 2, Claiming (rules 2 to 4).
@@ -67,8 +65,6 @@ function claimOf(replicaSet: Stored<ReplicaSet>, pod: Stored<Pod>): PodClaim {
  *
  * Upstream: kubernetes v1.32, pkg/controller/controller_utils.go, ActivePodsWithRanks.Less;
  * pkg/controller/replicaset/replica_set.go, getPodsToDelete.
- * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/controller_utils.go
- * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/replicaset/replica_set.go
  */
 export function podsToDelete<T extends Pod>(
   pods: readonly T[],
@@ -84,7 +80,6 @@ export function podsToDelete<T extends Pod>(
  * Keeps each ReplicaSet at its desired number of Pods.
  *
  * Upstream: kubernetes v1.32, pkg/controller/replicaset/replica_set.go, syncReplicaSet and manageReplicas.
- * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/controller/replicaset/replica_set.go
  */
 export class ReplicaSetController implements Controller {
   readonly #given: ReplicaSetDependencies;

@@ -20,9 +20,6 @@ import {
  * The store at the heart of etcd. Every change creates a revision, and every revision is readable until it's compacted.
  *
  * Upstream: etcd 3.4, mvcc/kvstore.go, mvcc/kvstore_txn.go, mvcc/key_index.go.
- * https://github.com/etcd-io/etcd/blob/v3.4.23/mvcc/kvstore.go
- * https://github.com/etcd-io/etcd/blob/v3.4.23/mvcc/kvstore_txn.go
- * https://github.com/etcd-io/etcd/blob/v3.4.23/mvcc/key_index.go
  */
 export class MvccStore implements MultiVersionStore {
   /**

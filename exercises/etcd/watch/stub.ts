@@ -13,9 +13,6 @@ import {
  * Notifies watchers of every change to their keys, in order and exactly once.
  *
  * Upstream: etcd 3.4, mvcc/watchable_store.go, mvcc/watcher_group.go, etcdserver/api/v3rpc/watch.go.
- * https://github.com/etcd-io/etcd/blob/v3.4.23/mvcc/watchable_store.go
- * https://github.com/etcd-io/etcd/blob/v3.4.23/mvcc/watcher_group.go
- * https://github.com/etcd-io/etcd/blob/v3.4.23/etcdserver/api/v3rpc/watch.go
  */
 export class WatchHub implements Watchable {
   readonly #history: ChangeHistory;

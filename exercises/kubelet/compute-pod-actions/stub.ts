@@ -55,7 +55,6 @@ function countDone(pod: Pod, status: RuntimePodStatus, results: ProbeResults): n
  * Returns the next actions for this Pod. `status` is what the runtime reports. Doesn't modify its arguments.
  *
  * Upstream: kubernetes pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions.
- * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/kubelet/kuberuntime/kuberuntime_manager.go
  */
 export function computePodActions(
   pod: Pod,

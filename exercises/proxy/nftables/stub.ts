@@ -12,7 +12,6 @@ import {
  * Returns the nftables rules for the chain of a port that has at least one endpoint.
  *
  * Upstream: kubernetes v1.32, pkg/proxy/nftables/proxier.go, writeServiceToEndpointRules.
- * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/proxy/nftables/proxier.go
  */
 export function balancingRules(port: ProxiedPort): NftRule[] {
   // TODO step 1, Load balancing (rules 1 and 2).

@@ -29,7 +29,6 @@ export interface Usable {
  * Returns the endpoints that should get new connections.
  *
  * Upstream: kubernetes v1.32, pkg/proxy/topology.go, CategorizeEndpoints.
- * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/proxy/topology.go
  */
 export function usableEndpoints(endpoints: readonly EndpointInfo[]): EndpointInfo[] {
   // TODO step 1, Usable endpoints (rule 1).
@@ -46,7 +45,6 @@ export function endpointRules(port: ServicePortInfo, endpoint: EndpointInfo): st
  * Returns the iptables rules of a `chain` that sends each packet to one of the endpoints, for the `nat` table.
  *
  * Upstream: kubernetes v1.32, pkg/proxy/iptables/proxier.go, writeServiceToEndpointRules.
- * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/proxy/iptables/proxier.go
  */
 export function balancingRules(
   chain: string,
@@ -77,7 +75,6 @@ export function externalRules(port: ServicePortInfo, usable: Usable, node: Proxy
  * Returns a chain's name, such as `KUBE-SVC-XPGD46QRK7WJZT7O`. `address` is an endpoint's address, for `SEP` only.
  *
  * Upstream: kubernetes v1.32, pkg/proxy/iptables/proxier.go, portProtoHash and servicePortEndpointChainName.
- * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/proxy/iptables/proxier.go
  */
 export function chainName(
   prefix: 'SVC' | 'SVL' | 'EXT' | 'SEP',

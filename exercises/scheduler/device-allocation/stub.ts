@@ -63,7 +63,6 @@ export function listFreeDevices(inventory: Inventory): Candidate[] {
  * Does the device pass the selectors of the request's class, and the request's own?
  *
  * Upstream: dynamic-resource-allocation v0.34.3, structured/internal/stable/allocator_stable.go, isSelectable.
- * https://github.com/kubernetes/dynamic-resource-allocation/blob/v0.34.3/structured/internal/stable/allocator_stable.go
  */
 export function isSelectable(
   candidate: Candidate,

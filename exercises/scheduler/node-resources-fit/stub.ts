@@ -17,7 +17,6 @@ import {
  * Lists the resources that the node doesn't have enough of for `pod`. Returns an empty array if the Pod fits.
  *
  * Upstream: kubernetes v1.32, pkg/scheduler/framework/plugins/noderesources/fit.go, fitsRequest.
- * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/plugins/noderesources/fit.go
  */
 export function insufficientResources(pod: Pod, nodeInfo: NodeInfo): InsufficientResource[] {
   const rows = rowsOf(pod, nodeInfo);
@@ -49,7 +48,6 @@ export type Amounts = Readonly<Record<string, number>>;
  * omits a resource listed in `ifMissing` is treated as requesting that amount.
  *
  * Upstream: component-helpers v0.32, resource/helpers.go, PodRequests.
- * https://github.com/kubernetes/component-helpers/blob/v0.32.0/resource/helpers.go
  */
 export function podRequest(pod: Pod, ifMissing: ResourceList = {}): Amounts {
   // TODO step 2, What a Pod requests (rules 6 to 8): this code counts only the first container.
@@ -63,7 +61,6 @@ export function podRequest(pod: Pod, ifMissing: ResourceList = {}): Amounts {
  * the higher it scores. `weights` maps resource names to integers of at least 1.
  *
  * Upstream: least_allocated.go and resource_allocation.go, in the same directory.
- * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/plugins/noderesources/least_allocated.go
  * https://github.com/kubernetes/kubernetes/blob/v1.32.0/pkg/scheduler/framework/plugins/noderesources/resource_allocation.go
  */
 export function scoreLeastAllocated(

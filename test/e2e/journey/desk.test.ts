@@ -35,26 +35,29 @@ function createLanguageService(): ts.LanguageService {
   });
 }
 
-it('auto-imports only the values that the grader has', () => {
-  const prefix = 'typescript.preferences.';
-  const preferences = Object.fromEntries(
-    Object.entries(JSON.parse(read('.vscode/settings.json'))).map(([key, value]) => [
-      key.replace(prefix, ''),
-      value,
-    ]),
-  );
-  const path = join(dir, 'start/warm-up.ts');
-  writeFileSync(path, 'export const value = ');
-  const { entries } = createLanguageService().getCompletionsAtPosition(path, 21, {
-    ...preferences,
-    includeCompletionsForModuleExports: true,
-    allowIncompleteCompletions: true,
-    includeCompletionsWithInsertText: true,
-  })!;
-  const fromCourse = entries.filter(({ source }) => source?.includes('course'));
-  expect(fromCourse.map(({ name }) => name)).toContain('seededRandom');
-  expect(fromCourse.filter(({ name }) => !(name in kit)).map(({ name }) => name)).toEqual([]);
-});
+it.each(['typescript', 'js/ts'])(
+  'auto-imports only the values that the grader has, as %s',
+  (section) => {
+    const prefix = `${section}.preferences.`;
+    const preferences = Object.fromEntries(
+      Object.entries(JSON.parse(read('.vscode/settings.json'))).map(([key, value]) => [
+        key.replace(prefix, ''),
+        value,
+      ]),
+    );
+    const path = join(dir, 'start/warm-up.ts');
+    writeFileSync(path, 'export const value = ');
+    const { entries } = createLanguageService().getCompletionsAtPosition(path, 21, {
+      ...preferences,
+      includeCompletionsForModuleExports: true,
+      allowIncompleteCompletions: true,
+      includeCompletionsWithInsertText: true,
+    })!;
+    const fromCourse = entries.filter(({ source }) => source?.includes('course'));
+    expect(fromCourse.map(({ name }) => name)).toContain('seededRandom');
+    expect(fromCourse.filter(({ name }) => !(name in kit)).map(({ name }) => name)).toEqual([]);
+  },
+);
 
 it("doesn't count a stub as started after its imports were organized", async () => {
   const service = createLanguageService();

@@ -158,7 +158,11 @@ async function listGoals(
   { workspace, domain }: GoalOptions,
   topic?: string,
 ): Promise<ExitCode> {
-  const existingWorkspace = tryFindWorkspace({ from: process.cwd(), flag: workspace });
+  const existingWorkspace = tryFindWorkspace({
+    from: process.cwd(),
+    flag: workspace,
+    toRead: true,
+  });
   const player = await readPlayer(goals, existingWorkspace);
   print(formatGoalList(goals, player, getPageStyle(), domain?.toLowerCase(), topic));
   return exitCode.success;

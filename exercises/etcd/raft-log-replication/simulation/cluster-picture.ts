@@ -32,6 +32,8 @@ export function drawRaftCluster({ members, messages, indexes }: RaftPanel): Line
     drawNode(canvas, member, index + 1);
     drawLog(canvas, member, index + 1, indexes[0] ?? 1);
   }
+  const legend = t('quiet: ticks since the node last heard from a leader or voted');
+  canvas.put(column.id, members.length + 1, legend, 'dim');
   drawMessages(canvas, messages, members.length + 2);
   return canvas.lines();
 }

@@ -13,6 +13,8 @@ export interface TraceNarration {
   readonly sent: readonly string[];
   /** The part of `sent` that says how nodes voted. */
   readonly votes: readonly string[];
+  /** Left out of `lost` and `sent`, because they would bury everything else. */
+  readonly heartbeats: readonly string[];
 }
 
 /**
@@ -21,13 +23,19 @@ export interface TraceNarration {
  */
 export function narrateTrace(startIndex: number, trace: Trace): TraceNarration {
   const events = trace.events.slice(startIndex);
+  const news = events.filter((event) => !isHeartbeat(event));
   return {
     events,
     external: events.flatMap(describeExternalEvent),
-    lost: describeLostMessages(events),
-    sent: [...new Set(describeSentMessages(events))],
+    lost: describeLostMessages(news),
+    sent: [...new Set(describeSentMessages(news))],
     votes: describeSentMessages(events.filter(isVote)),
+    heartbeats: describeSentMessages(events.filter(isHeartbeat)),
   };
+}
+
+function isHeartbeat(event: TracedEvent): boolean {
+  return 'message' in event && event.message.type.startsWith('MsgHeartbeat');
 }
 
 function isVote(event: TracedEvent): boolean {

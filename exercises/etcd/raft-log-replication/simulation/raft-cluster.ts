@@ -78,8 +78,18 @@ export class RaftCluster {
     }
   }
 
+  /** Call this before links work again. A message that's drawn as lost must not arrive after all. */
+  loseCutMessages(isMended: (from: number, to: number) => boolean = () => true): void {
+    const { network } = this.nodes;
+    for (const { id, message } of network.flights) {
+      const { from, to } = message;
+      if (network.isCut(from, to) && isMended(from, to)) network.lose(id);
+    }
+  }
+
   reconnect(id: number): void {
     const { network } = this.nodes;
+    this.loseCutMessages((from, to) => from === id || to === id);
     for (const other of this.othersOf(id)) {
       if (network.isCut(id, other)) network.mend(id, other);
     }

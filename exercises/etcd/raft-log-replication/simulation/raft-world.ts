@@ -202,6 +202,7 @@ export class RaftWorld implements SimulationRun {
    */
   private applyTracedChoice(verb: string | undefined, node: number): void {
     const { cluster } = this;
+    if (verb === 'part' || verb === 'mend') cluster.loseCutMessages();
     if (verb === 'propose') cluster.propose(node);
     else if (verb === 'stop') cluster.nodes.stop(node);
     else if (verb === 'start') this.start(node);
@@ -216,7 +217,10 @@ export class RaftWorld implements SimulationRun {
     const { trace } = this.cluster.nodes;
     const previousViews = this.views;
     this.views = this.cluster.views();
-    const { events, external, lost, sent, votes } = narrateTrace(this.narratedCount, trace);
+    const { events, external, lost, sent, votes, heartbeats } = narrateTrace(
+      this.narratedCount,
+      trace,
+    );
     this.narratedCount = trace.events.length;
     this.electionTimers.advanceTo(trace.tick);
     this.electionTimers.observe(events, this.views);
@@ -226,6 +230,7 @@ export class RaftWorld implements SimulationRun {
     const changes = [...beforeMessages, ...(this.flaw ? [] : violations)];
     this.highlights = [...external, ...changes, ...votes];
     this.narration = [...external, ...lost, ...changes, ...sent, ...afterMessages];
+    if (this.narration.length === 0) this.narration = [...heartbeats];
     if (this.narration.length === 0)
       this.narration = [describeIdle(this.cluster, this.views, this.electionTimers)];
   }
