@@ -10,6 +10,8 @@ export type LessonGoal = Pick<Goal, 'name' | 'title' | 'level' | 'lesson' | 'che
 export interface ShownStage extends Pick<GoalStage, 'task' | 'hints'> {
   /** The number of hints in earlier stages. Progress counts a goal's hints across all of them. */
   readonly hintOffset: number;
+  /** The ID of the lesson that teaches what the stage needs. */
+  readonly lesson: string;
 }
 
 /**
@@ -42,6 +44,7 @@ export function getGoalStage(goal: Goal, index: number, isAnnounced = false): Sh
     task: stages.length > 1 ? `${previous}**${label}** ${task}` : task,
     hints,
     hintOffset: stages.slice(0, index).flatMap((stage) => stage.hints).length,
+    lesson: goal.stageLessons?.[index] ?? goal.lesson,
   };
 }
 

@@ -36,12 +36,13 @@ export function readComponentPlan(root: string, outline: Outline, goals: readonl
 }
 
 /**
- * Lists a goal's own lesson and those of its exercises. An outage spans many components, so it
+ * Lists a goal's own lessons and those of its exercises. An outage spans many components, so it
  * needs the lesson on outages instead of all of theirs.
  */
-function listNeededLessons(outline: Outline, { kind, lesson, exercises }: Goal): string[] {
+function listNeededLessons(outline: Outline, goal: Goal): string[] {
+  const { kind, lesson, stageLessons = [], exercises } = goal;
   if (kind === 'outage') return [lesson, outageLesson];
-  return listAssignedItems(outline, { lessons: [lesson], exercises })
+  return listAssignedItems(outline, { lessons: [lesson, ...stageLessons], exercises })
     .filter((item) => item.kind === 'lesson')
     .map(({ id }) => id);
 }

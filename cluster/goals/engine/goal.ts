@@ -43,6 +43,8 @@ export interface Goal extends GoalStage {
   readonly exercises: readonly string[];
   /** The ID of the lesson that teaches the background. That lesson links back to the goal. */
   readonly lesson: string;
+  /** For each stage, the lesson whose main text teaches what it needs. Defaults to `lesson`. */
+  readonly stageLessons?: readonly string[] | undefined;
   /** Whether it's a checkpoint's task. Its lesson doesn't offer it, because the exercise comes first. */
   readonly checkpoint?: boolean | undefined;
   /** The terms that someone would search for, such as RBAC or DNS. */

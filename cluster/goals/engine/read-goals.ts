@@ -22,6 +22,7 @@ const GoalMetadataSchema = v.strictObject({
   level: v.picklist(['easy', 'medium', 'hard']),
   exercises: v.pipe(v.array(v.string()), v.minLength(1)),
   lesson: v.string(),
+  stageLessons: v.optional(v.array(v.string())),
   /** Only for the goal of a custom exercise's milestone. */
   checkpoint: v.exactOptional(v.boolean()),
   topics: v.optional(v.array(v.string())),
@@ -58,10 +59,19 @@ function readGoal(root: string, name: string, language?: string): Goal {
       objects: existsSync(objectsPath) ? readFileSync(objectsPath, 'utf8') : '',
     };
   });
+  const json = readFileSync(metadataPath, 'utf8');
+  const metadata = parseContentJson(GoalMetadataSchema, json, metadataPath);
+  if (metadata.stageLessons && metadata.stageLessons.length !== stages.length)
+    throw new AuthorError(
+      metadataPath,
+      'stageLessons',
+      `has a length of ${metadata.stageLessons.length}`,
+      `list one lesson for each stage in goal.md, which has ${stages.length}`,
+    );
   return {
     name,
     checkpoint: [...coursePath.core, ...coursePath.later].some(({ goal }) => goal === name),
-    ...parseContentJson(GoalMetadataSchema, readFileSync(metadataPath, 'utf8'), metadataPath),
+    ...metadata,
     ...texts,
     ...first!,
     ...(laterStages.length > 0 && { laterStages }),

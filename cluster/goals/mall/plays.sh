@@ -20,8 +20,10 @@ cluster_ip() { kubectl -n "$1" get service "$2" -o 'jsonpath={.spec.clusterIP}';
 # reaches: the third hints
 curl -sS -H 'Host: toys.mall.example' 127.0.0.1/staff/payslips | grep ^shops-
 kubectl delete ingress mall
-route mall '*.mall.example/*=shops' '*.mall.example/staff*=login' \
-  'mall.example/*=shops' 'mall.example/staff*=login' 'cinema.mall.example/staff*=login'
+kubectl create ingress mall --class=course \
+  --rule='*.mall.example/*=shops:8080' --rule='*.mall.example/staff*=login:8080' \
+  --rule='mall.example/*=shops:8080' --rule='mall.example/staff*=login:8080' \
+  --rule='cinema.mall.example/staff*=login:8080'
 # then passes
 kubectl exec deployment/checkout -- curl -sS http://stock:8080 | grep deckchairs
 alias_stock stock.mall-depot.svc.cluster.local

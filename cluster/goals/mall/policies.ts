@@ -1,7 +1,8 @@
 // Stage 3: the learner must correct two NetworkPolicies. The check queries the network plugin, so
 // its verdict is the same on a computer that can't enforce policies.
 import type { Service } from 'course/kit';
-import { t } from '../../../text/messages.ts';
+import { joinSentences, t } from '../../../text/messages.ts';
+import { enforcesNetworkPolicies } from '../../runtime/network/firewall.ts';
 import type { Decisions } from '../engine/decisions.ts';
 import type { StageRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
@@ -26,9 +27,18 @@ async function check(cluster: GoalCluster): Promise<string | undefined> {
     (await checkAccess(cluster, pods)) ??
     (await checkStockIngress(cluster, pods)) ??
     (await checkCheckoutEgress(cluster, pods));
-  if (problem) return problem;
+  if (problem) return addEnforcementNote(problem);
   const routeProblem = await checkRoutes(cluster);
   return routeProblem && t('Visitors must still get through. {problem}', { problem: routeProblem });
+}
+
+/** Explains why the learner's own requests may contradict the check. */
+export function addEnforcementNote(problem: string): string {
+  if (enforcesNetworkPolicies()) return problem;
+  return joinSentences([
+    problem,
+    t("Without bubblewrap, policies don't block real traffic, so `curl` won't show this."),
+  ]);
 }
 
 async function checkAccess(

@@ -38,7 +38,7 @@ probe 'tcpSocket: {port: 8080}'
 # then says: /cup: HTTP 503
 server 'lifecycle: null'
 probe "$healthz"
-# then says: /pot: no response
+# then says: /pot: dropped by the server
 pre_stop 'sleep: {seconds: 6}'
 kubectl rollout status deployment tea
 kubectl patch deployment tea -p 'spec: {minReadySeconds: 300}'
@@ -52,6 +52,11 @@ kubectl set image deployment tea tea=course-tea:friday
 # then says: set to the broken release
 kubectl set image deployment tea tea=course-tea:1
 probe "$pot, timeoutSeconds: 6"
+
+# misses: a strategy that removes every old Pod first
+# says: /cup: reached no server
+probe "$healthz"
+kubectl patch deployment tea -p 'spec: {strategy: {type: Recreate, rollingUpdate: null}}'
 
 # reaches: terminating Pods that cover the warm-up, and then a startup probe that runs a command
 pre_stop 'exec: {command: [sleep, "20"]}'

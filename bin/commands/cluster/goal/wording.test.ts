@@ -6,6 +6,7 @@ import { noProgress } from '../../../../learner/index.ts';
 import { createPassedProgress } from '../../../tui/fixture/passed-progress.ts';
 import { describeStage, formatCauses } from './stage-wording.ts';
 import {
+  formatGoalHint,
   formatGoalReached,
   formatMissing,
   formatModelSolution,
@@ -64,6 +65,15 @@ it.each(['en', 'zh-CN'])("fits the closing outage's briefing on one screen in %s
   );
   expect(briefing).toMatch(/readiness.*liveness.*Job.*kubectl -n bookshop edit/s);
   expect(briefing.trimEnd().split('\n').length).toBeLessThanOrEqual(19);
+});
+
+it.each([
+  ['cloakroom', 0, 'apiserver/authentication'],
+  ['cloakroom', 2, 'apiserver/admission'],
+  ['shipyard', 2, 'kubelet/images'],
+])("names the stage's lesson in a hint for %s, stage index %i", (name, stage, lesson) => {
+  const goal = readGoals(courseRoot).find((each) => each.name === name)!;
+  expect(formatGoalHint(goal, 2, stage)).toContain(`npx course read ${lesson}`);
 });
 
 it('offers the model solution once a goal is reached', () => {

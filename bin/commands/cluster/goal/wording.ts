@@ -112,8 +112,8 @@ export const removeAdvice = msg('To remove it from your cluster: npx course clus
  * too much away.
  */
 export function formatGoalHint(goal: Goal, number: number, stage = 0): string {
-  const { name, lesson } = goal;
-  const { hints } = getGoalStage(goal, stage);
+  const { name } = goal;
+  const { hints, lesson } = getGoalStage(goal, stage);
   const title = `**${t('{name}, hint {number} of {total}', { name, number, total: hints.length })}**`;
   const lessonNote =
     number > 1 ? `\n\n${t('This lesson explains it: `npx course read {lesson}`', { lesson })}` : '';

@@ -14,6 +14,7 @@ import { initialClusterState } from '../cluster/cluster-state.ts';
 import { goalPage, shellBriefing } from './goal-page.ts';
 import {
   createGoalState,
+  currentLesson,
   currentStage,
   type GoalStart,
   type GoalState,
@@ -108,7 +109,7 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
     footer: ({ status }) => ({ rank: status === 'reached' ? 2 : 8, label: msg('key::lesson') }),
     press: (state) => ({
       state,
-      navigation: { to: 'item', item: { kind: 'lesson', id: state.goal.lesson } },
+      navigation: { to: 'item', item: { kind: 'lesson', id: currentLesson(state) } },
     }),
   },
   {

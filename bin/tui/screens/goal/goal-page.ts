@@ -25,6 +25,7 @@ import { createPage, type Page, visibleLines } from '../../text/page.ts';
 import { ruleLine } from '../cluster/cluster-screen-view.ts';
 import { objectRows } from '../cluster/panes/object-rows.ts';
 import {
+  currentLesson,
   currentStage,
   type GoalState,
   goalAfter,
@@ -85,8 +86,16 @@ function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
   return [
     task,
     ...(isDeletedOnQuit ? [t(messages.temporaryCluster)] : []),
-    ...hintBlocks(state, context),
+    // The lesson's title would give too much away in the first hint.
+    ...hintBlocks(state, context).map((hint, index) =>
+      index === 1 ? `${hint}\n\n${suggestLesson(state, context)}` : hint,
+    ),
   ];
+}
+
+function suggestLesson(state: GoalState, { outline }: ScreenContext): string {
+  const lesson = findItem(outline, { kind: 'lesson', id: currentLesson(state) });
+  return lesson ? messages.lesson(titleOf(lesson)) : '';
 }
 
 function hintBlocks(state: GoalState, { progress }: ScreenContext): string[] {
@@ -115,10 +124,9 @@ function statusLines(state: GoalState, context: ScreenContext, width: number): L
   const { goal, status, detail, isCheckpoint } = state;
   const defaultText = t(describeStatus(state));
   if (status === 'reached') {
-    const lesson = findItem(context.outline, { kind: 'lesson', id: goal.lesson });
     const suggestions = [
       goal.kind === 'outage' && t(messages.lookAround),
-      !isCheckpoint && lesson && messages.lesson(titleOf(lesson)),
+      !isCheckpoint && suggestLesson(state, context),
       leadsToCourse(state, context)
         ? t(messages.continueCourse)
         : messages.next(goalAfter(goal, context)),

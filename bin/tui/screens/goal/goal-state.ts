@@ -72,6 +72,11 @@ export function currentStage({ goal, stage }: GoalState): ReturnType<typeof getG
   return getGoalStage(goal, stage?.index ?? 0);
 }
 
+/** Returns the ID of the current stage's lesson, or of the whole goal's once it's reached. */
+export function currentLesson(state: GoalState): string {
+  return state.status === 'reached' ? state.goal.lesson : currentStage(state).lesson;
+}
+
 /** Returns the hints that the learner has revealed in the current stage. */
 export function revealedHints(state: GoalState, progress: Progress): readonly string[] {
   const { hints, hintOffset } = currentStage(state);

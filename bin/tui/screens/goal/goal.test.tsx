@@ -57,6 +57,20 @@ it('shows one stage at a time, each with its own hints', async () => {
   expect(await runCheck(undefined)).toMatch(/Model solution.*Stage 1\..*Stage 2\. Look down/s);
 });
 
+it("names the current stage's lesson from the second hint on, and opens it", async () => {
+  const stageLessons = ['etcd/revisions', 'etcd/leases'];
+  await openGoal(
+    withGoals(content.goals().map((goal) => ({ ...goal, laterStages, stageLessons }))),
+  );
+  await app.pressSlowly('enter');
+  app.ports.goals.stage = secondStage;
+  await runCheck(app.ports.goals.missing);
+  expect(await app.pressSlowly('h')).not.toContain('open the lesson');
+  expect(await app.pressSlowly('h')).toMatch(/Look down.*open the lesson “[^”]*lease/is);
+  await app.pressSlowly('l');
+  expect(app.ports.progress.read().place).toMatchObject({ id: 'etcd/leases' });
+});
+
 it('shows the saved stage while the cluster is stopped, and warns that R goes back to the first', async () => {
   app = renderApp({
     progress: partialProgress,

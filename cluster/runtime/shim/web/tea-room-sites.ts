@@ -7,6 +7,7 @@ const warmUpSeconds = 4;
 const brewMs = 3000;
 /** This keeps 15 pots brewing, so a server that exits too early is all but sure to spill one. */
 const orderIntervalMs = 200;
+const notTaken = 'reached no server';
 
 /** What the guests have seen so far. */
 export interface Tally {
@@ -29,9 +30,9 @@ export const teaSite: Site = async ({ url }, { image }) => {
 export function createGuestsSite(): Site {
   const tally: Tally = { served: 0, lost: {} };
   const order = async (path: string): Promise<void> => {
-    const status = await requestStatus(path).catch(() => undefined);
-    const failure = `${path}: ${status ? `HTTP ${status}` : 'no response'}`;
-    if (status === 200) tally.served++;
+    const outcome = await placeOrder(path);
+    const failure = `${path}: ${outcome}`;
+    if (outcome === 'HTTP 200') tally.served++;
     // A new Pod's own network may need a moment, which isn't the server's fault.
     else if (tally.served > 0) tally.lost[failure] = (tally.lost[failure] ?? 0) + 1;
   };
@@ -40,10 +41,20 @@ export function createGuestsSite(): Site {
   return () => ({ type: 'application/json', body: JSON.stringify(tally) });
 }
 
-async function requestStatus(path: string): Promise<number | undefined> {
+/**
+ * Describes how an order ended. A Service may accept a connection even if it has no ready Pod, so
+ * only the server's `100 Continue` proves that it took the order.
+ */
+async function placeOrder(path: string): Promise<string> {
   const { sendRequest } = await import('../clients/http-request.ts');
-  const socket = await connectToPeer(process.env.TEA_SERVICE_HOST ?? 'tea', 80);
+  const host = process.env.TEA_SERVICE_HOST ?? 'tea';
+  const socket = await connectToPeer(host, 80).catch(() => undefined);
+  if (!socket) return notTaken;
+  const bytesBefore = socket.bytesRead;
   const url = new URL(path, 'http://tea');
-  const response = sendRequest(socket, { method: 'GET', url, headers: [['Host', url.host]] });
-  return (await response.finally(() => socket.destroy())).statusCode;
+  const headers = Object.entries({ Host: url.host, Expect: '100-continue' });
+  return sendRequest(socket, { method: 'GET', url, headers })
+    .then(({ statusCode }) => `HTTP ${statusCode}`)
+    .catch(() => (socket.bytesRead > bytesBefore ? 'dropped by the server' : notTaken))
+    .finally(() => socket.destroy());
 }
