@@ -7,11 +7,12 @@ import type { ClusterConnection } from './addons/helm/cluster/cluster-api.ts';
 import type { InstallRequest, InstallResult } from './addons/helm/install.ts';
 import type { ReleaseName } from './addons/helm/releases/ownership.ts';
 import type { ObjectOutcome } from './addons/helm/releases/plan-executor.ts';
-import type { LineFilter, LineReader } from './addons/log-collector/line-reader.ts';
+import type { LineFilter } from './addons/log-collector/line-reader.ts';
 import type { AreaReport, CheckClusterOptions } from './conformance/check-cluster.ts';
 import type { FreshCluster } from './conformance/fresh-cluster.ts';
 import type { LiveCluster } from './daemon/control/cluster-view.ts';
 import type { PodReport } from './daemon/examine-pods.ts';
+import type { LogReader } from './daemon/read-logs.ts';
 import type { RunningCluster } from './daemon/running-cluster.ts';
 import type { StartClusterOptions, StartedCluster } from './daemon/start-cluster.ts';
 import type { ThrowawayCluster } from './daemon/throwaway-cluster.ts';
@@ -33,7 +34,6 @@ import type { LiveWorkspace } from './scenes/play-live.ts';
 import type { SceneEnd, SceneEvent } from './scenes/scene-event.ts';
 import type { SnapshotContents } from './servers/etcd/snapshot/read-snapshot-file.ts';
 
-export type { CollectedLine } from './addons/log-collector/line-reader.ts';
 export { type ConformanceScore, readScore, saveScore } from './conformance/last-score.ts';
 export type {
   ActivityEntry,
@@ -44,6 +44,7 @@ export type {
   ObjectView,
   PauseLocation,
 } from './daemon/control/cluster-view.ts';
+export type { LogLine } from './daemon/read-logs.ts';
 export {
   type Domain,
   domains,
@@ -228,15 +229,11 @@ export async function examinePods(): Promise<PodReport> {
 }
 
 /**
- * Returns a reader for the collected container logs of a workspace's cluster, even if it isn't
- * running. Throws SelectorSyntaxError.
+ * Returns a reader for the container logs and console output of a workspace's cluster, even if it
+ * isn't running. Throws SelectorSyntaxError.
  */
-export async function findCollectedLines(
-  workspace: string,
-  query: LineFilter,
-): Promise<LineReader> {
-  const { LineReader } = await import('./addons/log-collector/line-reader.ts');
-  return new LineReader(workspace, query);
+export async function findCollectedLines(workspace: string, query: LineFilter): Promise<LogReader> {
+  return (await import('./daemon/read-logs.ts')).readLogs(workspace, query);
 }
 
 /**

@@ -1,9 +1,9 @@
 // The entry point for programs that run learner code in their own sandbox, such as the live
 // cluster. It's separate from index.ts because every command loads that file.
 
-export type { ModuleResponse, SandboxQuery } from './boundary/protocol.ts';
+export type { FileOutputMessage, ModuleResponse, SandboxQuery } from './boundary/protocol.ts';
 export type { EntryFile } from './boundary/session.ts';
-export { Tag, tagged, type Wire } from './boundary/wire.ts';
+export { fileOutputLimits, Tag, tagged, type Wire } from './boundary/wire.ts';
 export { builtFile, readBuilt, writeBuilt } from './bundle/built-file.ts';
 export { type Bundle, bundleSource } from './bundle/bundle-source.ts';
 export { loadEsbuild } from './bundle/esbuild.ts';

@@ -131,7 +131,7 @@ export function addClusterCommands(program: Command, run: LazyAction): void {
     .action(run(async () => (await import('../commands/cluster/get.ts')).get));
   command(
     'logs',
-    'search the logs of all containers, including those of deleted Pods',
+    "search your files' console output and the logs of all Pods, even deleted ones",
     'npx course cluster logs --selector app=web --grep error --since 10m',
   )
     .helpGroup(clusterGroups.use)

@@ -124,6 +124,11 @@ export class ClusterFolder {
     return join(this.path, 'addons');
   }
 
+  /** What the learner's files have printed. */
+  get console(): string {
+    return join(this.path, 'console');
+  }
+
   /** A marker file that exists if the cluster enforced NetworkPolicies when it last ran. */
   get policyMarker(): string {
     return join(this.path, 'enforces-policies');

@@ -30,6 +30,7 @@ import { StateFiles } from '../supervisor/store/state-files.ts';
 import { callWebhook } from './call-webhook.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
 import { ClusterMachines } from './cluster-machines.ts';
+import { ConsoleLog } from './console-log.ts';
 import { ActivityLog } from './control/activity-log.ts';
 import { watchEvents } from './control/watch-events.ts';
 import { describeHost } from './describe-host.ts';
@@ -106,6 +107,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   const files = new LearnerFileCache(sourceRoot, debugServer !== undefined);
   const activity = new ActivityLog((part) => core?.learnerIds.includes(part) ?? false);
   const faults = new FailureLog();
+  const consoleLog = new ConsoleLog(folder.console);
   resumeClockFrom(findLastWrite(folder.state));
   const state = new StateFiles(folder.state);
   let core: CoreSupervisor | undefined;
@@ -133,6 +135,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
       learnerIds,
       listLoadedImages,
       debugPort: debugServer,
+      onPrinted: (output) => consoleLog.add(output),
       callExternal: (call) => callWebhook(call, (...target) => machines.dialService(...target)),
       clusterOptions: {
         nodes,
@@ -231,6 +234,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
       await Promise.all([openedAddons.close(), startedCore.close()]);
       await machines.close();
       images?.close();
+      consoleLog.close();
     },
   };
 }

@@ -74,6 +74,8 @@ export interface ClusterOptions extends Loaders {
   readonly metrics?: Metrics;
   /** Collects the metrics for `/metrics`. If absent, there are none. */
   readonly meter?: Meter;
+  /** Whether the scheduler reports the numbers behind its decisions. Defaults to false. */
+  readonly explainsScheduling?: boolean;
   /** Controls how watch events are delivered to a component. By default they arrive immediately. */
   readonly getEventDelivery?: (name: string) => EventDelivery;
 }
@@ -242,8 +244,9 @@ export class Cluster {
   }
 
   #startScheduler(caches: Caches, random: Random): KubeScheduler {
-    const { parts, clock, loadCel } = this.#options;
+    const { parts, clock, loadCel, explainsScheduling = false } = this.#options;
     return new KubeScheduler({
+      explains: explainsScheduling,
       loadCel,
       parts,
       clock,

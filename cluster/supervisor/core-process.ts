@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import type { Duplex } from 'node:stream';
-import type { DebugPort, SandboxQuery, Wire } from '../../grader/hosting.ts';
+import type { DebugPort, FileOutputMessage, SandboxQuery, Wire } from '../../grader/hosting.ts';
 import {
   buildSandboxCommand,
   builtFile,
@@ -56,6 +56,15 @@ type Reply = { readonly value: unknown } | { readonly threw: unknown };
 /** Handles a call from the sandbox to its host. If it rejects, the sandbox is killed. */
 type HostCallHandler = (call: unknown) => Promise<string>;
 
+export interface CoreStartOptions {
+  /** Scales the timeouts for larger clusters. */
+  readonly timeoutFactor?: number;
+  /** Debuggers can connect to it after `acceptDebuggers` is called. */
+  readonly debugPort?: DebugPort | undefined;
+  /** Receives what the parts print, even while they load. If absent, that's discarded. */
+  readonly onPrinted?: ((output: FileOutputMessage) => void) | undefined;
+}
+
 /**
  * The process that runs a cluster's core, meaning its Kubernetes components. It's sandboxed,
  * because any part (one exercise's module) may be the learner's file. The core only runs during an
@@ -76,6 +85,7 @@ export class CoreProcess {
   #lost: CoreLost | undefined;
   #serve: HostCallHandler | undefined;
   #isServingCall = false;
+  #onPrinted: CoreStartOptions['onPrinted'];
 
   readonly #debugPort: DebugPort | undefined;
 
@@ -96,20 +106,14 @@ export class CoreProcess {
     );
   }
 
-  /**
-   * Starts a core with its parts. `timeoutFactor` scales the timeouts for larger clusters. Throws
-   * CoreBroke if a part fails to load, or CoreLost. With a `debugPort`, debuggers can connect after
-   * `acceptDebuggers` is called.
-   */
+  /** Starts a core with its parts. Throws CoreBroke if a part fails to load, or CoreLost. */
   static async start(
     bundle: CoreBundle,
     options: LiveClusterOptions,
-    {
-      timeoutFactor = 1,
-      debugPort,
-    }: { readonly timeoutFactor?: number; readonly debugPort?: DebugPort | undefined } = {},
+    { timeoutFactor = 1, debugPort, onPrinted }: CoreStartOptions = {},
   ): Promise<CoreProcess> {
     const core = new CoreProcess(bundle, debugPort);
+    core.#onPrinted = onPrinted;
     try {
       await core.#load();
       const { saved, ...others } = options;
@@ -174,7 +178,8 @@ export class CoreProcess {
   async #load(): Promise<void> {
     await this.#wait(startTimeoutFactor);
     const loading = this.#wait(startTimeoutFactor);
-    this.#frames.send({ op: 'load', file: entryFile, code: this.bundle.entryCode });
+    const printsByFile = this.#onPrinted !== undefined;
+    this.#frames.send({ op: 'load', file: entryFile, code: this.bundle.entryCode, printsByFile });
     readReply(await loading);
   }
 
@@ -223,8 +228,8 @@ export class CoreProcess {
   }
 
   async #receive(frame: Record<string, unknown>): Promise<void> {
-    // Console output from a part needs no reply, and is discarded.
     if ('output' in frame) return;
+    if ('lines' in frame) return this.#onPrinted?.(frame as unknown as FileOutputMessage);
     const query = frame as unknown as SandboxQuery;
     if (query.queryType === 'module')
       this.#frames.send(await this.bundle.importModule(query.from, query.specifier));

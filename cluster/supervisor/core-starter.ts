@@ -1,13 +1,12 @@
 import { randomInt } from 'node:crypto';
-import type { DebugPort } from '../../grader/hosting.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
 import type { CoreBundle } from './core-bundle.ts';
-import { CoreProcess } from './core-process.ts';
+import { CoreProcess, type CoreStartOptions } from './core-process.ts';
 import { PersistedState } from './persisted-state.ts';
 import { clusterNow } from './steady-clock.ts';
 import type { StateFiles } from './store/state-files.ts';
 
-export interface CoreStarterOptions {
+export interface CoreStarterOptions extends Pick<CoreStartOptions, 'debugPort' | 'onPrinted'> {
   readonly files: StateFiles;
   readonly clusterOptions: Omit<
     LiveClusterOptions,
@@ -15,8 +14,6 @@ export interface CoreStarterOptions {
   >;
   /** Builds the bundle, using the learner's files for these exercises. */
   readonly buildBundle: (learnerIds: readonly string[]) => Promise<CoreBundle>;
-  /** The port for debuggers, if debugging is enabled. */
-  readonly debugPort?: DebugPort | undefined;
   /** The exercises that use the learner's file. */
   readonly learnerIds: readonly string[];
 }
@@ -125,10 +122,11 @@ export class CoreStarter {
       runtimeStates: this.#runtimeStates,
       rebooted: !this.#hasStarted,
     };
-    const { debugPort } = this.#options;
+    const { debugPort, onPrinted } = this.#options;
     const core = await CoreProcess.start(bundle, clusterOptions, {
       timeoutFactor: this.state.timeoutFactor,
       debugPort,
+      onPrinted,
     });
     this.#hasStarted = true;
     return core;

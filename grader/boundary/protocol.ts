@@ -41,7 +41,12 @@ export type Request = {
   /** How much the current test has printed so far. */
   readonly printedChars?: number;
 } & (
-  | ({ readonly op: 'load'; readonly watching?: WatchMode } & ModuleFile)
+  | ({
+      readonly op: 'load';
+      readonly watching?: WatchMode;
+      /** Asks for FileOutputMessages instead of OutputMessages. */
+      readonly printsByFile?: boolean;
+    } & ModuleFile)
   | { readonly op: 'report' }
   | Step
   | Batch
@@ -108,6 +113,17 @@ export type Reply = Outcome & { readonly printed?: string };
 /** Output that the learner's code printed during a request. It gets no response. */
 export interface OutputMessage {
   readonly output: string;
+}
+
+/** What one file in a live cluster printed. It gets no response. */
+export interface FileOutputMessage {
+  /** Empty if it isn't known. */
+  readonly file: string;
+  readonly lines: readonly string[];
+  /** True if the file has used up its allowance, so that the output after these lines is left out. */
+  readonly isPaused?: boolean;
+  /** How many calls were left out during the pause that has just ended. */
+  readonly skippedCalls?: number;
 }
 
 /** A query that the sandbox sends to the trusted side during a request. */

@@ -1,6 +1,7 @@
 import { maxOutputChars, wireLimits } from './wire.ts';
 
-const consoleMethods = [
+/** The methods that a file may print with. */
+export const consoleMethods = [
   ...(['log', 'info', 'warn', 'error', 'debug', 'dir', 'dirxml', 'table', 'assert'] as const),
   ...(['group', 'groupCollapsed', 'groupEnd', 'count', 'countReset'] as const),
   ...(['time', 'timeLog', 'timeEnd'] as const),
@@ -31,6 +32,11 @@ export const outputStream = {
     return true;
   },
 };
+
+/** Sends whatever is written to `outputStream` to `write`, instead of `captureOutput`'s buffer. */
+export function redirectOutputStream(write: (text: string) => void): void {
+  print = write;
+}
 
 /**
  * Redirects the console and `outputStream` into a size-limited buffer. Returns a function that

@@ -65,6 +65,9 @@ export const wireLimits = {
 /** How much of a test's output is kept. Once it has printed more, the console stops formatting. */
 export const maxOutputChars = 8192;
 
+/** How much each file in a live cluster may print per time window. */
+export const fileOutputLimits = { windowMs: 10_000, maxLines: 500, maxLineChars: 1000 } as const;
+
 /**
  * Describes a function or object that stays with the sender, so that the receiver can create a
  * proxy for it.

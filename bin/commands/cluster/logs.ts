@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { type CollectedLine, findCollectedLines } from '../../../cluster/index.ts';
+import { findCollectedLines, type LogLine } from '../../../cluster/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { printData, printText } from '../../terminal.ts';
@@ -30,7 +30,7 @@ export async function logs({ grep, since, ...options }: LogsOptions): Promise<vo
     ...(grep !== undefined && { text: grep }),
     ...(since !== undefined && { since: Date.now() - parseDurationMs(since) }),
   }).catch(rethrowSelectorError);
-  const print = (lines: readonly CollectedLine[]) =>
+  const print = (lines: readonly LogLine[]) =>
     printData(escapeControlChars(lines.map((line) => formatLine(line, options)).join('')));
   let lines = sortByTime(reader.read());
   if (lines.length === 0) {
@@ -59,14 +59,15 @@ export function parseDurationMs(text: string): number {
 }
 
 /** Sorts lines by time, because the collector reads one container at a time. */
-function sortByTime(lines: Iterable<CollectedLine>): CollectedLine[] {
+function sortByTime(lines: Iterable<LogLine>): LogLine[] {
   return [...lines].sort((a, b) => (a.time === b.time ? 0 : a.time < b.time ? -1 : 1));
 }
 
-function formatLine(line: CollectedLine, { timestamps, json }: LogsOptions): string {
+function formatLine(line: LogLine, { timestamps, json }: LogsOptions): string {
   if (json) return `${JSON.stringify(line)}\n`;
-  const { time, namespace, pod, container, text } = line;
-  return `${timestamps ? `${time} ` : ''}${namespace}/${pod}/${container}: ${text}\n`;
+  const { time, namespace, pod, container, file, text } = line;
+  const source = file ?? `${namespace}/${pod}/${container}`;
+  return `${timestamps ? `${time} ` : ''}${source}: ${text}\n`;
 }
 
 function rethrowSelectorError(error: Error): never {

@@ -43,9 +43,9 @@ export class LineReader {
   #fileNumber = 0;
   #position = 0;
 
-  /** Throws SelectorSyntaxError if the selector is invalid. */
-  constructor(root: string, filter: LineFilter) {
-    this.#folder = join(new ClusterFolder(root).addons, 'log-collector', 'lines');
+  /** `folder` selects another store than the containers'. Throws SelectorSyntaxError if the selector is invalid. */
+  constructor(root: string, filter: LineFilter, folder?: string) {
+    this.#folder = folder ?? join(new ClusterFolder(root).addons, 'log-collector', 'lines');
     this.#filter = filter;
     this.#selector = fallbackLabelSelectors.parseSelector(filter.selector ?? '');
   }

@@ -48,9 +48,11 @@ export class LineStore {
   }
 
   /** Throws if the disk is full, in which case the caller must add the batch again. */
-  add(batch: Batch): void {
+  add(batch: Batch): { readonly hasDeletedLines: boolean } {
     this.#bytes += appendAtomically(this.#fd, `${JSON.stringify(batch)}\n`);
-    if (this.#bytes >= this.#limits.maxFileBytes) this.#rotate();
+    if (this.#bytes < this.#limits.maxFileBytes) return { hasDeletedLines: false };
+    this.#rotate();
+    return { hasDeletedLines: this.#deleteOldFiles() > 0 };
   }
 
   close(): void {
@@ -67,9 +69,14 @@ export class LineStore {
     this.#fd = next;
     this.#fileNumber += 1;
     this.#bytes = 0;
+  }
+
+  /** Returns how many files it deleted. */
+  #deleteOldFiles(): number {
     const maxFiles = Math.floor(this.#limits.maxTotalBytes / this.#limits.maxFileBytes);
-    for (const old of listStoreFiles(this.#folder).slice(0, -maxFiles))
-      rmSync(getStoreFilePath(this.#folder, old));
+    const oldFiles = listStoreFiles(this.#folder).slice(0, -maxFiles);
+    for (const old of oldFiles) rmSync(getStoreFilePath(this.#folder, old));
+    return oldFiles.length;
   }
 
   /** Terminates a record that a crash left half written. Readers skip such records. */

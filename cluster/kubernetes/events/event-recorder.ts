@@ -24,6 +24,12 @@ const maxCachedEvents = 4096;
 /** How long the apiserver keeps an Event that doesn't recur. */
 const eventTtlMs = 3_600_000;
 
+/**
+ * The reasons of the Events that explain a learner's scheduler. Each has its own allowance in the
+ * spam filter, so that it never displaces an Event that a real cluster would record.
+ */
+export const explanationReasons = { placed: 'NodeScores', unplaced: 'NodeResources' } as const;
+
 /** The cached details of a recorded Event. */
 interface CachedEvent {
   readonly namespace: string;
@@ -58,7 +64,8 @@ export class ClusterEventRecorder implements EventRecorder {
     recorderArguments.event(object, type, reason, message);
     if (isWebhookPending(message)) return;
     const objectId = `${object.kind} ${keyOf(object)} ${object.metadata?.uid}`;
-    if (!this.#filter.accepts(objectId)) return;
+    const isExplanation = Object.values<string>(explanationReasons).includes(reason);
+    if (!this.#filter.accepts(isExplanation ? `${objectId} ${reason}` : objectId)) return;
     const key = [objectId, type, reason, message].join('\n');
     try {
       const cached = this.#cache.get(key);

@@ -1,8 +1,8 @@
 import { ApiError, keyOf, type Pod, seededRandom } from 'course/kit';
 import { isScaledDown } from '../components/scheduler/effective-requests.ts';
 import { createSchedulerPlugins } from '../components/scheduler/scheduler-plugins.ts';
+import { ScoreSheet } from '../components/scheduler/score-sheet.ts';
 import type { ClusterParts } from '../parts.ts';
-import { ScoreSheet } from './score-sheet.ts';
 import type {
   BindCall,
   CallReply,

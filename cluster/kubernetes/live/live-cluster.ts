@@ -113,6 +113,7 @@ export class LiveCluster {
 
   constructor(loadedParts: ClusterParts, options: LiveClusterOptions, loaders: Loaders = {}) {
     const { now, seed, nodes, saved, runtimeStates, rebooted, access, machine } = options;
+    const { learnerExercises = [] } = options;
     const addresses = planAddresses(options.network);
     const random = seededRandom(seed);
     const clock = new SettableClock(now);
@@ -122,7 +123,7 @@ export class LiveCluster {
     this.#backOffs = new BackOffs(clock);
     this.#tap = new CallTap({ clock, written: () => this.#collectWrites() });
     this.#switches = new ComponentSwitches(
-      this.#tap.attach(loadedParts, options.learnerExercises ?? []),
+      this.#tap.attach(loadedParts, learnerExercises),
       options.mistake,
     );
     const { parts, stopped } = this.#switches;
@@ -135,6 +136,7 @@ export class LiveCluster {
     this.#cluster = new Cluster({
       metrics,
       meter: this.#meter,
+      explainsScheduling: learnerExercises.some((id) => id.startsWith('scheduler/')),
       parts,
       ...loaders,
       clock,

@@ -1,11 +1,18 @@
 // Runs inside a fresh realm in the sandbox. It loads one learner's file and serves requests until
 // the next file arrives.
 
-import type { OutputMessage, Request, ResetMessage, SandboxQuery } from '../protocol.ts';
-import { captureOutput } from '../sandbox-console.ts';
+import type {
+  FileOutputMessage,
+  OutputMessage,
+  Request,
+  ResetMessage,
+  SandboxQuery,
+} from '../protocol.ts';
+import { captureOutput, redirectOutputStream } from '../sandbox-console.ts';
 import { createRequestHandler, type ParsedFrame } from '../sandbox-requests.ts';
 import { escapedTagMarker, Tag, tagged } from '../wire.ts';
 import { setCryptoLoader } from './crypto.ts';
+import { FileConsoles } from './file-consoles.ts';
 import { installGlobals } from './globals.ts';
 import type { RealmHost } from './realm-host.ts';
 import { requireStackSpace, stackTraceLimit } from './stack-limits.ts';
@@ -16,12 +23,23 @@ const { stringify, parse } = JSON;
 /** Serves requests for one learner's file. Returns when the trusted side resets the sandbox. */
 export function serve(host: RealmHost): void {
   installGlobals(host.functions);
-  const takeOutput = captureOutput(host.format, (text) => {
-    requireStackSpace();
-    host.send(stringify({ output: text } satisfies OutputMessage));
-  });
+  const takeOutput = captureOutput(host.format, (output) => sendOutput({ output }));
+  let consoles: FileConsoles | undefined;
   setCryptoLoader(host.crypto);
-  const handleRequest = createRequestHandler(sendQuery, host.compile);
+  const handleRequest = createRequestHandler(sendQuery, (...source) =>
+    (consoles ?? host).compile(...source),
+  );
+
+  function sendOutput(message: OutputMessage | FileOutputMessage): void {
+    requireStackSpace();
+    host.send(stringify(message));
+  }
+
+  function printByFile(): void {
+    consoles = new FileConsoles(host, sendOutput);
+    Object.assign(console, consoles.createConsole());
+    redirectOutputStream((text) => consoles!.write(text));
+  }
 
   function receive(): ParsedFrame {
     const text = host.receive();
@@ -45,6 +63,8 @@ export function serve(host: RealmHost): void {
   function serveRequest(request: Request, isPlain: boolean): void {
     // Only an exercise's file has types. In a cluster, a longer stack would blame distant callers.
     if (request.op === 'load' && request.types) Error.stackTraceLimit = stackTraceLimit;
+    if (request.op === 'load' && request.printsByFile) printByFile();
+    consoles?.renewIfDue();
     const outcome = handleRequest(request, isPlain);
     const printed = takeOutput();
     const sizeError = host.send(printed === '' ? outcome : appendOutput(outcome, printed));

@@ -12,12 +12,14 @@ import {
 } from 'course/kit';
 import { createDeviceEvaluator } from '../../apiserver/cel/device-evaluator.ts';
 import type { Component } from '../../component.ts';
+import { explanationReasons } from '../../events/event-recorder.ts';
 import { ignoreApiError } from '../../ignore-api-error.ts';
 import type { Loaders } from '../../loaders.ts';
 import type { Caches } from '../../manager/caches.ts';
 import type { ClusterParts } from '../../parts.ts';
 import { noDevicesHint } from '../gpu-driver/gpu-label.ts';
 import { awaitsGeneratedClaim, usesDevices } from '../resource-claim/pod-claims.ts';
+import { describePlacement } from './describe-placement.ts';
 import { DeviceRetries } from './devices/device-retries.ts';
 import { DynamicResources } from './devices/dynamic-resources.ts';
 import { isScaledDown } from './effective-requests.ts';
@@ -25,6 +27,7 @@ import { Nominations } from './nominations.ts';
 import { addPostFilterMessage, notHelpful, tallyReasons } from './post-filter-message.ts';
 import { Preemptor } from './preemptor.ts';
 import { createSchedulerPlugins } from './scheduler-plugins.ts';
+import { ScoreSheet } from './score-sheet.ts';
 import { VolumeBinding } from './volume-binding.ts';
 
 type Scheduler = InstanceType<ClusterParts['scheduler/scheduling-cycle']['Scheduler']>;
@@ -44,6 +47,8 @@ export interface KubeSchedulerOptions {
   readonly random: Random;
   readonly events: EventRecorder;
   readonly loadCel: Loaders['loadCel'];
+  /** Adds Events with the numbers behind each decision, which upstream doesn't have. */
+  readonly explains: boolean;
 }
 
 /**
@@ -58,6 +63,7 @@ export class KubeScheduler implements Component {
   readonly #scheduler: Scheduler;
   readonly #nominations = new Nominations();
   readonly #preemptor: Preemptor;
+  readonly #sheet: ScoreSheet | undefined;
   readonly #volumes: VolumeBinding;
   readonly #devices: DynamicResources;
   readonly #deviceRetries: DeviceRetries;
@@ -78,9 +84,10 @@ export class KubeScheduler implements Component {
       this.#devices.plugin,
     ].map((each) => nominations.wrapPlugin(each));
     this.#preemptor = new Preemptor({ ...options, plugins });
+    this.#sheet = options.explains ? new ScoreSheet() : undefined;
     const scheduler = new parts['scheduler/scheduling-cycle'].Scheduler({
       random,
-      plugins: plugins.map((each) => this.#preemptor.wrapPlugin(each)),
+      plugins: plugins.map((each) => this.#preemptor.wrapPlugin(this.#sheet?.wrap(each) ?? each)),
       bind: (pod, node) => {
         this.#devices.reserve(pod, node);
         client.bind(pod.metadata?.namespace ?? '', pod.metadata?.name ?? '', node);
@@ -171,6 +178,7 @@ export class KubeScheduler implements Component {
     this.#checkWaitingPods();
     let searches = 0;
     for (let attempts = 0; attempts < maxPodsPerTurn; attempts++) {
+      this.#sheet?.clear();
       const result = this.#scheduler.scheduleOne(clock.now());
       if (!result) break;
       const outcome = 'message' in result ? result : this.#scheduler.bindOne(clock.now());
@@ -201,6 +209,16 @@ export class KubeScheduler implements Component {
       const message = `Successfully assigned ${outcome.pod} to ${outcome.nodeName}`;
       events.event(pod, 'Normal', 'Scheduled', message);
     }
+    this.#explain(pod, 'message' in outcome ? undefined : outcome.nodeName);
+  }
+
+  /** Reports the numbers behind a placement, or behind a lack of resources. */
+  #explain(pod: Stored<Pod>, chosen: string | undefined): void {
+    const results = this.#sheet?.results ?? [];
+    const lacksRoom = results.some(({ rejectedBy }) => rejectedBy === 'NodeResourcesFit');
+    if (results.length === 0 || !(chosen || lacksRoom)) return;
+    const reason = chosen ? explanationReasons.placed : explanationReasons.unplaced;
+    this.#options.events.event(pod, 'Normal', reason, describePlacement(pod, results, chosen));
   }
 
   #reportFailure(pod: Stored<Pod>, failure: SchedulingFailure): void {

@@ -90,8 +90,7 @@ course() { (cd '${workspace}' && '${process.execPath}' '${builtFile('course.js')
   await execa('bash', ['-e', 'play.sh'], { cwd, env, stdin: 'ignore', timeout: 120_000 });
 }
 
-/** Defines the tests of one group. Each group has its own file, so that they can run in parallel. */
-export function playGoals(group: Group): void {
+function manageFolder(): void {
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'course-plays-'));
     mkdirSync(join(folder, 'home'));
@@ -100,7 +99,39 @@ export function playGoals(group: Group): void {
     await stopClusters();
     rmSync(folder, { recursive: true, force: true });
   });
+}
 
+/**
+ * Defines a test that solves each goal on the files that `writeFiles` puts in the workspace, and
+ * then passes the root of the goal's cluster to `inspect`.
+ */
+export function playOnFiles(
+  names: readonly string[],
+  writeFiles: (workspace: string, parts: readonly string[]) => void,
+  inspect: (root: string) => Promise<void>,
+): void {
+  manageFolder();
+  for (const name of names) {
+    const goal = goals.find((each) => each.name === name)!;
+    const scenario = readShellAttempts(name).find(({ reaches }) => reaches)!;
+    const timeout = (1 + scenario.steps.length) * stepTimeoutMs;
+    const options = { ...nightlyUnless(name === names[0]), timeout };
+    it.runIf(clients)(`reaches ${name}`, options, async () => {
+      await stopClusters();
+      workspace = join(folder, name);
+      expect(course(folder, ['init', workspace])).toMatchObject({ code: 0 });
+      writeFiles(workspace, parts);
+      if (!goal.throwaway)
+        expect(course(workspace, ['cluster', 'up', '--with', ...parts])).toMatchObject({ code: 0 });
+      await play(goal, scenario);
+      await inspect(goal.throwaway ? (await getThrowawayCluster(workspace)).root : workspace);
+    });
+  }
+}
+
+/** Defines the tests of one group. Each group has its own file, so that they can run in parallel. */
+export function playGoals(group: Group): void {
+  manageFolder();
   for (const goal of goals) {
     const scenarios = readShellAttempts(goal.name).filter(
       (scenario, _, all) => getGroup(goal, scenario, all) === group,
