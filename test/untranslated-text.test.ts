@@ -15,7 +15,7 @@ const englishFiles: Record<string, RegExp> = {
   'the commands that bin/program/command-language.ts leaves in English':
     /^bin\/(commands\/)?(class\/|author|new-exercise|require-clone|completion|doctor)|^learner\/(editor|plan\/(due-days|format-term-plan|milestone-plan))\.ts/,
   'the cluster commands that it leaves in English':
-    /^bin\/commands\/cluster\/(blame|check|find-resources|get|(un)?install|join|logs|real-apiserver|restore|stop-start)\b/,
+    /^bin\/commands\/cluster\/(blame|check|find-resources|get|(un)?install|join|real-apiserver|restore|stop-start)\b/,
   'output for programs': /^bin\/commands\/(grade-lines|print-report)\.ts/,
   'generated files and scripts':
     /^learner\/(.*-examples?|assistant-files|launcher-script|vscode-.*|workspace-(files|launcher))\.ts|\/(notice-hook|prepare-shell|wrap-shells|wrap-etcdctl)\.ts/,

@@ -4,10 +4,10 @@ import { activateLanguage, getCurrentLanguage } from '../choose-language.ts';
 
 /** The tools for teachers, authors and maintenance, and those that imitate real programs. */
 const englishCommandPattern =
-  /^(class|author|completion|doctor|cluster (?!(up|down|status|shell|load|goal|drill)$))/;
+  /^(class|author|completion|doctor|cluster (?!(up|down|status|shell|load|logs|goal|drill)$))/;
 
 /** With an unknown COURSE_LANGUAGE, these use English, because scripts rely on them to succeed. */
-const lenientCommands = ['hand-in', 'types', 'update'];
+const lenientCommands = ['hand-in', 'types', 'update', 'cluster logs'];
 
 /** Switches to the learner's language, unless the command stays in English or prints for a program. */
 export function activateLanguageFor(command: CommandUnknownOpts): void {

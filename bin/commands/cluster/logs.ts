@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { findCollectedLines, type LogLine } from '../../../cluster/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
+import { t } from '../../../text/messages.ts';
 import { printData, printText } from '../../terminal.ts';
 import { type ClusterOptions, findClusterRoot } from './current-cluster.ts';
 
@@ -39,7 +40,7 @@ export async function logs({ grep, since, ...options }: LogsOptions): Promise<vo
     lines = sortByTime(reader.read());
   }
   print(options.tail ? lines.slice(-options.tail) : lines);
-  if (!options.follow && lines.length === 0) printText('No lines found.\n', process.stderr);
+  if (!options.follow && lines.length === 0) printText(`${t('No lines found.')}\n`, process.stderr);
   while (options.follow) {
     await wait(followIntervalMs);
     print(sortByTime(reader.read()));
@@ -51,8 +52,8 @@ export function parseDurationMs(text: string): number {
   const units: Record<string, number> = { s: 1000, m: 60_000, h: 3_600_000 };
   if (!/^(\d+[smh])+$/.test(text))
     throw new UsageError(
-      `${JSON.stringify(text)} isn't a valid duration.`,
-      'For example: --since 10m',
+      t("{text} isn't a valid duration.", { text: JSON.stringify(text) }),
+      t('For example: --since 10m'),
     );
   const parts = text.match(/\d+[smh]/g)!;
   return parts.reduce((sum, part) => sum + Number.parseInt(part, 10) * units[part.at(-1)!]!, 0);
@@ -72,5 +73,5 @@ function formatLine(line: LogLine, { timestamps, json }: LogsOptions): string {
 
 function rethrowSelectorError(error: Error): never {
   if (error.name !== 'SelectorSyntaxError') throw error;
-  throw new UsageError(error.message, 'For example: --selector app=web');
+  throw new UsageError(error.message, t('For example: --selector app=web'));
 }

@@ -20,7 +20,8 @@ it('shows what a file and its helper print while they load, without control char
   const reference = readFileSync(join(answerKey, 'reference.ts'), 'utf8');
   const prints = String.raw`import './helper.ts';
     console.log('\x1b[2J\r\ndefault/web/web: forged');
-    process.stdout.write('raw');`;
+    process.stdout.write('raw');
+    console.log('x'.repeat(2000));`;
   writeFileSync(join(workspace, file), `${prints}\n${reference}`);
   writeFileSync(join(workspace, 'scheduler/helper.ts'), 'console.log({ loaded: true });');
   expect(course(workspace, ['cluster', 'up', '--with', exercise])).toMatchObject({ code: 0 });
@@ -31,4 +32,8 @@ it('shows what a file and its helper print while they load, without control char
     `${file}: default/web/web: forged`,
     `${file}: raw`,
   ]);
+  const env = { COURSE_LANGUAGE: 'zh-CN', LC_ALL: 'C.UTF-8' };
+  expect(course(workspace, ['cluster', 'logs', '--grep', 'xxx'], env).out).toContain(
+    `${file}: ${'x'.repeat(1000)} （这一行的其余部分已省略）\n`,
+  );
 });
