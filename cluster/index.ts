@@ -57,14 +57,14 @@ export { findIsolation } from './runtime/isolation/find-isolation.ts';
 
 import { requireUnix } from './daemon/require-unix.ts';
 
-export { listDecisions, readDecisions } from './goals/engine/decisions.ts';
-export type { Goal, GoalNeed, GoalRules, GoalStage } from './goals/engine/goal.ts';
+export { listDecidingFiles, listDecisions, readDecisions } from './goals/engine/decisions.ts';
+export type { Goal, GoalNeed, GoalRules, GoalStage, StageRules } from './goals/engine/goal.ts';
 export type { GoalCluster, GoalConnection } from './goals/engine/goal-cluster.ts';
 export { hasGoalLabel } from './goals/engine/goal-label.ts';
 export { isGoalSetUp, loadRules } from './goals/engine/load-rules.ts';
 export { SetupFailedWithOwnParts } from './goals/engine/outage/learner-code.ts';
 export { readGoals } from './goals/engine/read-goals.ts';
-export type { DecidedCall } from './goals/engine/stages/stage-store.ts';
+export type { DecidedCall, ReferenceRun } from './goals/engine/stages/stage-store.ts';
 export { countFinishedStages } from './goals/engine/stages/stage-store.ts';
 export type { StageStatus, Stages } from './goals/engine/stages/stages.ts';
 export { isImageName } from './kubernetes/node/images/is-image-name.ts';

@@ -86,6 +86,14 @@ export interface StageProgress {
   readonly isBusy: boolean;
 }
 
+/** What the course has to say about the learner's files during a goal, as Markdown. */
+export interface FileNotes {
+  /** The stages that the reference solutions have run, one entry each. */
+  readonly references: readonly string[];
+  /** How to try the reference solutions. Only set while a stage keeps failing. */
+  readonly offer: string | undefined;
+}
+
 /** Checks a goal that is set up. */
 export interface GoalChecker {
   /**
@@ -99,6 +107,7 @@ export interface GoalChecker {
    */
   proceed(): Promise<boolean>;
   getStage(): StageProgress;
+  getNotes(): Promise<FileNotes>;
   /** Resolves to Markdown for a reached goal: an outage's causes, or what the learner's code did. */
   getDebrief(): Promise<string | undefined>;
 }
@@ -110,7 +119,7 @@ export interface GoalPort {
   /** Starts the goal's cluster if it was only stopped, and resolves to whether it has the goal. */
   resume(goal: Goal, onProgress?: (progress: string) => void): Promise<boolean>;
   /** Begins the current stage again on the goal's throwaway cluster. */
-  restartStage(goal: Goal): Promise<void>;
+  restartStage(goal: Goal, references: boolean): Promise<void>;
   /** Says which finished stages of other goals `setUp` would discard, or resolves to ''. */
   describeLosses(goal: Goal): Promise<string>;
   /** Resolves to the debrief from when the goal was last reached, as Markdown. */

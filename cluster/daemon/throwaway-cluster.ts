@@ -129,9 +129,9 @@ export class ThrowawayCluster {
     }
   }
 
-  /** From its next start on, the cluster only runs the reference solutions. */
-  switchToReferences(): void {
-    this.#update({ usesWorkspace: false });
+  /** Chooses between the learner's files and the reference solutions, from the next start on. */
+  switchTo(files: 'workspace' | 'references'): void {
+    this.#update({ usesWorkspace: files === 'workspace' });
   }
 
   /** Makes the cluster stop when this process exits. */

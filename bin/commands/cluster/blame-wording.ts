@@ -81,7 +81,7 @@ export function formatNothingFound(
   const otherCount = checks.length - Math.min(relevant.length, maxListedChecks);
   const files = own.length === 1 ? `your ${own[0]}` : `your ${own.length} files`;
   return [
-    `No bugs found in ${files}, though there may be one that these checks don't trigger.`,
+    `These checks didn't trigger a bug in ${files}, which doesn't rule one out.`,
     '',
     own.length === 1
       ? 'It passes its tests, and a new cluster running it passed these checks:'
@@ -89,6 +89,14 @@ export function formatNothingFound(
     '',
     ...relevant.slice(0, maxListedChecks).map(({ name }) => `  ${name}`),
     `  And ${pluralize(otherCount, 'other check')}.`,
+    '',
+    'Not checked: your own objects, and the situations that a goal sets up.',
+    'If a goal keeps failing, try the same fix with the reference solutions:',
+    '',
+    '  On a throwaway cluster:',
+    '    npx course cluster goal NAME --restart-stage --references',
+    '  On your own cluster:',
+    '    npx course cluster down && npx course cluster up --references',
     formatRecentErrors(errors),
   ].join('\n');
 }

@@ -5,10 +5,13 @@ import {
   SetupFailedWithOwnParts,
 } from '../../../cluster/index.ts';
 import { getGoalStage } from '../../../content/index.ts';
+import { courseVersion } from '../../../grader/index.ts';
+import { findWorkspace, openProgress } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { t } from '../../../text/messages.ts';
 import type { GoalChecker } from '../../tui/ports.ts';
 import { reopenDebrief } from '../cluster/goal/debrief-file.ts';
+import { FileAdvisor } from '../cluster/goal/file-advisor.ts';
 import type { GoalJudge } from '../cluster/goal/goal-judge.ts';
 import { GoalRun } from '../cluster/goal/goal-run.ts';
 import { describeLosses } from '../cluster/goal/kept-goal.ts';
@@ -52,8 +55,8 @@ export class GoalManager {
     return this.play(goal, (run) => run.resume(controls));
   }
 
-  restartStage(goal: Goal): Promise<void> {
-    return this.play(goal, (run) => run.restartStage({ signal: this.closing.signal }));
+  restartStage(goal: Goal, references = false): Promise<void> {
+    return this.play(goal, (run) => run.restartStage({ signal: this.closing.signal }, references));
   }
 
   /** Stops a goal's throwaway cluster, so that commands reach the learner's own cluster again. */
@@ -89,7 +92,13 @@ export class GoalManager {
     const judge = await run.openJudge(() =>
       this.notices.isAttached ? t('run `exit` and press Enter') : t('press Enter'),
     );
+    const workspace = findWorkspace({ from: this.workspace, flag: this.workspace, courseVersion });
+    const advisor = new FileAdvisor(run, judge, openProgress(workspace), {
+      withReferences: () => t('press `{key}`', { key: 'C' }),
+      withOwnFiles: () => t('press `{key}`', { key: 'B' }),
+    });
     return {
+      getNotes: () => advisor.read(),
       check: () => this.checkAndNotify(goal, run, judge),
       // If the cluster is deleted meanwhile, `check` reports it.
       proceed: () => judge.proceed().catch(() => true),

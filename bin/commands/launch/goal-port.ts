@@ -33,7 +33,8 @@ export function createGoalPort(
     release: async (goal) => (await getManager()).release(goal).catch(rethrowWithFix),
     resume: async (goal, onProgress) =>
       (await getManager()).resume(goal, onProgress).catch(rethrowWithFix),
-    restartStage: async (goal) => (await getManager()).restartStage(goal).catch(rethrowWithFix),
+    restartStage: async (goal, references) =>
+      (await getManager()).restartStage(goal, references).catch(rethrowWithFix),
     describeLosses: async (goal) => (await getManager()).describeLosses(goal),
     findDebrief: async (goal) => (await getManager()).findDebrief(goal),
     leave: async (goal) => (await getManager()).leave(goal).catch(rethrowWithFix),

@@ -8,7 +8,15 @@ import type {
   TestTrace,
   VersionSummary,
 } from '../../../presenter/index.ts';
-import type { ClusterView, Goal, Lesson, Outline, ResultRecord, StageProgress } from '../ports.ts';
+import type {
+  ClusterView,
+  FileNotes,
+  Goal,
+  Lesson,
+  Outline,
+  ResultRecord,
+  StageProgress,
+} from '../ports.ts';
 import type { ResetRequest } from '../screens/exercise/exercise-state.ts';
 import type { GoalStatus } from '../screens/goal/goal-state.ts';
 import type { Size } from './screen-context.ts';
@@ -77,6 +85,7 @@ export type Action =
       /** What the setup would discard, if it's waiting for the learner to agree. */
       readonly losses?: string | undefined;
       readonly pastDebrief?: string | undefined;
+      readonly notes?: FileNotes | undefined;
       readonly detail: string | null;
       readonly stage?: StageProgress | undefined;
     }

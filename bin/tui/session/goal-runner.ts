@@ -1,7 +1,7 @@
 import { hasStages } from '../../../content/index.ts';
 import { catchDiskErrors, logAndDescribeError } from '../../../presenter/index.ts';
 import { t } from '../../../text/messages.ts';
-import type { Goal, GoalChecker, Ports, StageProgress } from '../ports.ts';
+import type { FileNotes, Goal, GoalChecker, Ports, StageProgress } from '../ports.ts';
 import type { GoalStart, GoalStatus } from '../screens/goal/goal-state.ts';
 import { messages } from '../screens/goal/wording.ts';
 import type { Action } from './action.ts';
@@ -26,6 +26,7 @@ export class GoalRunner {
   /** The stage to show while the followed goal's cluster is stopped or starting. */
   private savedStage: StageProgress | undefined;
   private pastDebrief: string | undefined;
+  private notes: FileNotes | undefined;
   private checker: GoalChecker | undefined;
   private cancelTimer: () => void = () => {};
 
@@ -65,7 +66,8 @@ export class GoalRunner {
     const { goals } = this.ports;
     const onProgress = (text: string) => this.reportStatus(goal, 'setting-up', text);
     return this.enqueueChange(goal, async () => {
-      if (start === 'restart-stage') return goals.restartStage(goal);
+      if (start === 'restart-stage' || start === 'references')
+        return goals.restartStage(goal, start === 'references');
       if (start === 'continue' && (await goals.resume(goal, onProgress))) return;
       const losses = start === 'replace' ? '' : await goals.describeLosses(goal);
       if (losses) return this.reportStatus(goal, 'absent', null, losses);
@@ -91,6 +93,7 @@ export class GoalRunner {
 
   private stop(): void {
     this.checker = undefined;
+    this.notes = undefined;
     this.generation += 1;
     this.cancelTimer();
   }
@@ -133,7 +136,10 @@ export class GoalRunner {
       const missing = await checker.check();
       if (generation !== this.generation) return;
       if (missing === undefined) return await this.markReached(goal, checker);
-      const report = `${checker.getStage().index} ${missing}`;
+      const notes = await checker.getNotes();
+      if (generation !== this.generation) return;
+      this.notes = notes;
+      const report = JSON.stringify([checker.getStage().index, missing, notes]);
       if (report !== lastReported) this.reportStatus(goal, 'playing', missing);
       const pollAgain = () => void this.poll(goal, async () => checker, report);
       this.cancelTimer = this.ports.clock.after(pollIntervalMs, pollAgain);
@@ -170,7 +176,7 @@ export class GoalRunner {
     losses?: string,
   ): void {
     const stage = hasStages(goal) ? (this.checker?.getStage() ?? this.savedStage) : undefined;
-    const { pastDebrief } = this;
+    const { pastDebrief, notes } = this;
     this.dispatch({
       type: 'goal-updated',
       goal: goal.name,
@@ -179,6 +185,7 @@ export class GoalRunner {
       stage,
       losses,
       pastDebrief,
+      notes,
     });
   }
 }

@@ -35,6 +35,14 @@ export function listDecisions({ decisions = [] }: { decisions?: OneOrMore } = {}
   return [decisions].flat();
 }
 
+/** Returns the exercises among `own` whose calls decide a stage. */
+export function listDecidingFiles(
+  stage: { decisions?: OneOrMore } | undefined,
+  own: readonly string[],
+): string[] {
+  return own.filter((id) => listDecisions(stage).some(({ exercise }) => exercise === id));
+}
+
 /** Starts or continues the recordings. */
 export async function recordCalls(
   { connection, namespace }: GoalCluster,
@@ -44,12 +52,13 @@ export async function recordCalls(
     await connection.request({ goalTap: { calls: { [exercise]: listens }, about } });
 }
 
-/** Stops the recordings and summarizes them. A reference solution's calls are never recorded. */
+/** Summarizes the recordings, and by default stops them. They have no calls to reference solutions. */
 export async function readDecisions(
   cluster: GoalCluster,
   decisions: OneOrMore = [],
+  goalTap: 'stop' | 'read' = 'stop',
 ): Promise<DecidedCall[]> {
-  const response = await cluster.connection.request({ goalTap: 'stop' });
+  const response = await cluster.connection.request({ goalTap });
   const texts = 'told' in response ? (response.told as string[]) : [];
   const recorded = texts.map((text): Call | FailedCall => JSON.parse(text));
   const decided: DecidedCall[] = [];

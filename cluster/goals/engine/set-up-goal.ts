@@ -1,7 +1,7 @@
 import { MachineFault } from '../../../grader/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { clearGoals } from './clear-goals.ts';
-import { recordCalls } from './decisions.ts';
+import { listDecidingFiles, recordCalls } from './decisions.ts';
 import type { Goal, GoalRules } from './goal.ts';
 import { GoalCluster, type GoalConnection } from './goal-cluster.ts';
 import { createGoalObjects, findNameConflict } from './goal-objects.ts';
@@ -74,7 +74,7 @@ async function buildOnThrowaway(
       signal?.aborted || error instanceof UsageError || error instanceof MachineFault;
     const mayBeOwnParts = own.length > 0 && !hasOtherCause;
     const failure = mayBeOwnParts
-      ? await explainFailedSetup(throwaway, name, error as Error)
+      ? await explainFailedSetup(throwaway, name, error as Error, listDecidingFiles(rules, own))
       : error;
     await throwaway.remove().catch(() => {});
     throw failure;

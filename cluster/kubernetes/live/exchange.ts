@@ -49,7 +49,7 @@ export type CoreRequest = { readonly id: number } & (
  * A filter starts or continues recording calls for a goal. `stop` returns the calls and keeps them,
  * and `clear` discards them.
  */
-export type GoalTapCommand = TapFilter | 'stop' | 'clear';
+export type GoalTapCommand = TapFilter | 'read' | 'stop' | 'clear';
 
 /**
  * Selects which calls to the learner's files are recorded for a scene (a visualization of what

@@ -49,7 +49,8 @@ it('blames a file with a syntax error', () => {
 
 it('lists what it checked when it finds no bug, without claiming that there is none', () => {
   const { code, out } = blame('etcd/watch');
-  expect(out).toContain('No bugs found in your etcd/watch, though there may be one');
+  expect(out).toContain("didn't trigger a bug in your etcd/watch, which doesn't rule one out");
+  expect(out).toContain('Not checked: your own objects, and the situations that a goal sets up.');
   expect(out).toContain('  An etcd watch delivers each change once, in order.\n');
   expect(code).toBe(0);
 });

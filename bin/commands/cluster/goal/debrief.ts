@@ -1,18 +1,19 @@
 import type { CallSummary } from '#scene';
 import {
   type DecidedCall,
-  findCluster,
   type Goal,
   type GoalRules,
   listDecisions,
+  type ReferenceRun,
   readDecisions,
 } from '../../../../cluster/index.ts';
 import { courseVersion } from '../../../../grader/index.ts';
 import { findWorkspace, openProgress } from '../../../../learner/index.ts';
-import { escapeControlChars } from '../../../../text/index.ts';
-import { joinItems, t } from '../../../../text/messages.ts';
+import { t } from '../../../../text/messages.ts';
 import type { GoalJudge } from './goal-judge.ts';
 import { formatCauses } from './stage-wording.ts';
+import { formatCallBlock, formatFiles, formatSuspects } from './suspect-wording.ts';
+import { listRunningFiles } from './suspects.ts';
 
 /** What a cluster reported about a goal that was reached. */
 export interface Debrief {
@@ -22,6 +23,8 @@ export interface Debrief {
   readonly credited: readonly string[];
   /** The exercises for which it was running at the end. */
   readonly running: readonly string[];
+  /** Absent from debriefs that were saved by 0.11.0 or earlier. */
+  readonly referenceRuns?: readonly ReferenceRun[];
 }
 
 /** Reads the debrief of a goal that was just reached from its cluster, whose directory is `root`. */
@@ -30,20 +33,18 @@ export async function collectDebrief(
   root: string,
 ): Promise<Debrief> {
   const store = cluster.connection.stageStore;
-  const view = await findCluster(root)
-    .then((running) => running?.view())
-    .catch(() => undefined);
   return {
     calls: store?.read('calls') ?? (await readDecisions(cluster, rules.decisions).catch(() => [])),
     evidence: store?.read('evidence') ?? [],
     credited: store?.read('own') ?? [],
-    running: (view?.parts ?? []).filter(({ own }) => own).map(({ exercise }) => exercise),
+    running: (await listRunningFiles(root)) ?? [],
+    referenceRuns: store?.read('referenceRuns') ?? [],
   };
 }
 
 /**
- * Returns Markdown: an outage's chain of causes, then what the learner's code decided. Returns
- * undefined if the goal has neither.
+ * Returns Markdown: the stages that took the reference solutions, an outage's chain of causes, and
+ * what the learner's code decided. Returns undefined if the goal has none of these.
  */
 export function formatDebrief(
   goal: Goal,
@@ -51,15 +52,25 @@ export function formatDebrief(
   debrief: Debrief,
   workspace: string,
 ): string | undefined {
-  const calls = creditLearner(goal, rules, debrief);
-  if (!rules.causes) return calls;
-  const observed = rules.causes.map((cause, index) => ({
+  const sections = [
+    ...(debrief.referenceRuns ?? []).map((run) => formatSuspects(goal, run)),
+    rules.causes && describeCauses(rules.causes, debrief, workspace),
+    creditLearner(goal, rules, debrief),
+  ];
+  return sections.filter(Boolean).join('\n\n') || undefined;
+}
+
+function describeCauses(
+  causes: NonNullable<GoalRules['causes']>,
+  debrief: Debrief,
+  workspace: string,
+): string {
+  const observed = causes.map((cause, index) => ({
     ...cause,
     evidence: debrief.evidence[index],
   }));
   const progress = openProgress(findWorkspace({ from: workspace, flag: workspace, courseVersion }));
-  const causes = formatCauses(observed, debrief.credited, progress.read());
-  return calls ? `${causes}\n\n${calls}` : causes;
+  return formatCauses(observed, debrief.credited, progress.read());
 }
 
 function creditLearner(
@@ -86,7 +97,7 @@ function creditLearner(
 function formatCalls(exercise: string, calls: readonly CallSummary[]): string[] {
   if (calls.length === 0) return [];
   const title = t('What your `{file}` decided', { file: `${exercise}.ts` });
-  return [`## ${title}`, ...calls.map(formatCall)];
+  return [`## ${title}`, ...calls.map((call) => `${formatCallBlock(call)}\n${call.meaning}`)];
 }
 
 function describeUnrecorded(exercises: readonly string[]): string[] {
@@ -113,15 +124,4 @@ function describeStandIns(exercises: readonly string[], throwaway: boolean | und
           { files },
         ),
   ];
-}
-
-function formatFiles(exercises: readonly string[]): string {
-  return joinItems(exercises.map((exercise) => `\`${exercise}.ts\``));
-}
-
-function formatCall({ asked, answered, meaning }: CallSummary): string {
-  const lines = [asked, `→ ${answered}`].map((text) =>
-    escapeControlChars(text.replace(/\s+/g, ' ')),
-  );
-  return ['```text', ...lines, '```', meaning].join('\n');
 }

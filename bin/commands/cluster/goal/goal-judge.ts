@@ -1,4 +1,5 @@
 import {
+  countFinishedStages,
   type Goal,
   type GoalCluster,
   type GoalRules,
@@ -73,6 +74,31 @@ export class GoalJudge {
     return status?.state === 'open' && status.missing === undefined;
   }
 
+  /** The stage that the learner is trying to complete, even if it isn't set up yet. */
+  get pendingStage(): number {
+    return this.#status ? countFinishedStages(this.#status) : 0;
+  }
+
+  /** Whether the last check found something wrong, or a trial or a setup that had failed. */
+  get isFailing(): boolean {
+    const status = this.#status;
+    if (this.#isReached) return false;
+    if (!status) return true;
+    if (status.state === 'passed') return status.failure !== undefined;
+    return status.state === 'open' && (status.failure ?? status.missing) !== undefined;
+  }
+
+  /** How often the learner has asked for a check or a test in this stage, in any terminal. */
+  get attempts(): number {
+    const attempts = this.cluster.connection.stageStore?.read('attempts');
+    return attempts?.index === this.stage ? attempts.count : 0;
+  }
+
+  #countAttempt(): void {
+    const attempts = { index: this.stage, count: this.attempts + 1 };
+    this.cluster.connection.stageStore?.write('attempts', attempts);
+  }
+
   /** Returns what's still missing, or undefined if the goal is reached. Never starts a trial. */
   readonly check = async (): Promise<string | undefined> => {
     const missing = await checkOnce(() => this.#checkStage()).catch((error) => {
@@ -95,8 +121,10 @@ export class GoalJudge {
   /** Starts whatever is waiting for the learner, in the background. Returns false if nothing is. */
   async proceed(): Promise<boolean> {
     await this.check();
-    if (this.canProceed) this.stages!.proceed(this.#status!);
-    return this.canProceed;
+    if (!this.canProceed) return false;
+    this.#countAttempt();
+    this.stages!.proceed(this.#status!);
+    return true;
   }
 
   /**
@@ -108,6 +136,7 @@ export class GoalJudge {
     interrupt: Promise<unknown> = new Promise(() => {}),
   ): Promise<string | undefined> {
     const { stage, stages } = this;
+    this.#countAttempt();
     let missing: string | undefined;
     const check = async (isDone: () => boolean): Promise<string | undefined> => {
       missing = await this.check();

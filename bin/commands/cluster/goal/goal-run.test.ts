@@ -15,6 +15,7 @@ import {
   FakeCluster,
   fakeGoals,
   findFakeCluster,
+  learnerFiles,
 } from './testing/fake-cluster.ts';
 import { FakeLearner } from './testing/fake-learner.ts';
 import { terminal } from './testing/fake-terminal.ts';
@@ -54,7 +55,9 @@ vi.mock('../../../../cluster/goals/engine/setup-marker.ts', () => ({
 }));
 vi.mock('../../own-parts.ts', () => ({
   clusterTarget: {},
-  chooseOwnParts: async () => ({ own: [] }),
+  chooseOwnParts: async (_: unknown, __: unknown, { references }: { references?: boolean }) => ({
+    own: references ? [] : learnerFiles.own,
+  }),
 }));
 vi.mock('../../confirm.ts', () => ({ confirm: (question: string) => terminal.confirm(question) }));
 vi.mock('../../../prompt.ts', () => ({ openPrompt: () => undefined }));

@@ -7,6 +7,7 @@ import {
   loadRules,
   openGoalCluster,
   openStageFiles,
+  type ReferenceRun,
   setUpGoal,
   type ThrowawayCluster,
 } from '../../../../cluster/index.ts';
@@ -14,10 +15,11 @@ import { t } from '../../../../text/messages.ts';
 import { findWorkspaceRoot } from '../current-cluster.ts';
 import { archiveDebrief, hasDebrief, keepDebrief } from './debrief-file.ts';
 import { withGoalErrors } from './goal-errors.ts';
-import { type GoalHome, type HomeOptions, openGoalHome } from './goal-home.ts';
+import { chooseGoalParts, type GoalHome, type HomeOptions, openGoalHome } from './goal-home.ts';
 import { GoalJudge } from './goal-judge.ts';
 import { findKeptStages, type KeptStages } from './kept-goal.ts';
 import { requirePrerequisites } from './prerequisites.ts';
+import { findSuspects, listRunningFiles } from './suspects.ts';
 
 /** How a caller follows and interrupts a setup. */
 export interface SetUpControls {
@@ -56,6 +58,11 @@ export class GoalRun {
     return this.#hasThrowaway && this.throwaway.isWatchedElsewhere;
   }
 
+  /** Whether the goal's throwaway cluster runs none of the learner's files. */
+  get isOnReferences(): boolean {
+    return this.#hasThrowaway && !this.throwaway.usesWorkspace;
+  }
+
   get #hasThrowaway(): boolean {
     return this.throwaway.goal === this.goal.name;
   }
@@ -92,25 +99,68 @@ export class GoalRun {
     await this.stopIfUnusable();
     if (await this.#isOutageLost()) {
       controls.onProgress?.(t('Stopping the cluster ended the outage, so it starts again.'));
-      await this.setUp(controls, { references: !this.throwaway.usesWorkspace });
+      await this.#restartFirstStage(controls);
     }
     await withGoalErrors(this.home.resume());
     return this.isReady();
   }
 
-  /** Begins the current stage again, and keeps the finished ones. */
-  async restartStage(controls: SetUpControls = {}): Promise<void> {
+  /**
+   * Begins the current stage again, and keeps the finished ones. Without `references`, it goes back
+   * to the learner's files, unless the goal began without them.
+   */
+  async restartStage(
+    controls: SetUpControls = {},
+    references = this.options.references,
+  ): Promise<void> {
     requirePrerequisites(this.goal);
     await this.stopJudges();
-    const record = await this.#readRecord();
-    if (!record || countFinishedStages(record) === 0) {
-      const references = this.#hasThrowaway && !this.throwaway.usesWorkspace;
-      return this.setUp(controls, { references });
-    }
-    const index = record.state === 'over' ? record.index : countFinishedStages(record);
+    const index = await this.#findPendingStage();
+    if (this.#hasThrowaway && (index === 0 || this.throwaway.canRollBack(index)))
+      await (references ? this.#switchToReferences() : this.#switchBack());
+    if (index === 0) return this.#restartFirstStage(controls);
     await this.stopIfUnusable();
     await withGoalErrors(this.home.rollBack(index));
     archiveDebrief(this.workspace, this.goal.name);
+  }
+
+  /** There's no copy of the cluster from before the first stage, so this builds a new one. */
+  async #restartFirstStage(controls: SetUpControls): Promise<void> {
+    const store = await openStageFiles(this.root);
+    const references = this.isOnReferences;
+    const runs = references && store.read('referenceRuns');
+    await this.setUp(controls, { references });
+    if (runs) store.write('referenceRuns', runs);
+  }
+
+  /** Remembers which files were running, because they're the suspects if the stage now passes. */
+  async #switchToReferences(): Promise<void> {
+    const { goal, workspace, throwaway } = this;
+    if (!throwaway.usesWorkspace) return;
+    const index = await this.#findPendingStage();
+    const own = (await listRunningFiles(this.root)) ?? (await chooseGoalParts(goal, { workspace }));
+    const suspects = findSuspects(goal, await loadRules(goal.name), index, own);
+    const run: ReferenceRun = { index, suspects, hasOthers: own.length > suspects.length };
+    const store = await openStageFiles(this.root);
+    store.write('referenceRuns', [...(store.read('referenceRuns') ?? []), run]);
+    throwaway.switchTo('references');
+  }
+
+  async #switchBack(): Promise<void> {
+    const store = await openStageFiles(this.root);
+    const runs = store.read('referenceRuns') ?? [];
+    if (runs.length === 0) return;
+    const index = await this.#findPendingStage();
+    const completed = runs.filter((run) => run.index < index);
+    store.write('referenceRuns', completed);
+    this.throwaway.switchTo('workspace');
+  }
+
+  /** Returns the stage that `restartStage` begins. */
+  async #findPendingStage(): Promise<number> {
+    const record = await this.#readRecord();
+    if (!record) return 0;
+    return record.state === 'over' ? record.index : countFinishedStages(record);
   }
 
   isReady(): Promise<boolean> {
@@ -189,7 +239,7 @@ export class GoalRun {
     const { throwaway, options } = this;
     if (!this.#hasThrowaway || !throwaway.isResumable) return;
     const switchesFiles = options.references && throwaway.usesWorkspace;
-    if (switchesFiles) throwaway.switchToReferences();
+    if (switchesFiles) await this.#switchToReferences();
     if (switchesFiles || (await findCluster(throwaway.root))?.isOutdated) await throwaway.release();
   }
 

@@ -36,6 +36,7 @@ import { confirmLosses, findCurrentGoal, findKeptStages } from './kept-goal.ts';
 import {
   beginGoal,
   checkGoal,
+  createNotePrinter,
   type PlayOptions,
   printNextHint,
   showTask,
@@ -82,11 +83,14 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   const run = await GoalRun.open(selected, options);
   if (options.hint) {
     printNextHint(run, progress, await run.findStage());
+    // A hint doesn't need a running cluster.
+    if (await run.isReady().catch(() => false))
+      await createNotePrinter(run, await run.openJudge(), progress)();
     return exitCode.success;
   }
   if (options.check) {
     if (!selected.throwaway) await removeFinishedThrowaway(options);
-    const judge = await checkGoal(run);
+    const judge = await checkGoal(run, progress);
     return judge ? finishGoal(run, judge, goals, workspace) : exitCode.notPassed;
   }
   if (!(await beginGoal(run, progress, options))) return exitCode.notPassed;
@@ -94,6 +98,7 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   if (wait) run.attach();
   const judge = await showTask(run, wait);
   if (!wait) {
+    await createNotePrinter(run, judge, progress)();
     await run.detach();
     return exitCode.success;
   }

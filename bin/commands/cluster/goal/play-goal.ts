@@ -12,6 +12,7 @@ import { t } from '../../../../text/messages.ts';
 import { waitForAbort, withInterrupt } from '../../../interrupt.ts';
 import { printColored as print } from '../../../terminal.ts';
 import { reopenDebrief } from './debrief-file.ts';
+import { FileAdvisor } from './file-advisor.ts';
 import { followGoal } from './follow-goal.ts';
 import type { GoalJudge } from './goal-judge.ts';
 import type { GoalRun, SetUpControls } from './goal-run.ts';
@@ -78,7 +79,10 @@ export async function trackGoal(
   const { goal } = run;
   const status = createStatusPrinter(run, judge);
   let shownStage = judge.stage;
+  const printNotes = createNotePrinter(run, judge, progress);
   const checkAndShowStage = async (): Promise<string | undefined> => {
+    // These belong to the previous check, whose status has been printed by now.
+    await printNotes();
     const missing = await judge.check();
     if (missing === undefined || judge.isBetweenStages) return missing;
     if (judge.stage !== shownStage) status.printStage();
@@ -100,7 +104,10 @@ export async function trackGoal(
 }
 
 /** Checks the goal once, and prints what's missing. Returns its judge only if it's reached. */
-export async function checkGoal(run: GoalRun): Promise<GoalJudge | undefined> {
+export async function checkGoal(
+  run: GoalRun,
+  progress: ProgressFile,
+): Promise<GoalJudge | undefined> {
   const { goal } = run;
   await run.stopIfUnusable();
   if (await run.isSuspended()) {
@@ -108,6 +115,7 @@ export async function checkGoal(run: GoalRun): Promise<GoalJudge | undefined> {
     const judge = await showTask(run, false);
     // A check restarts the recording of calls. Its result isn't worth showing while the Pods start.
     await judge.check();
+    await createNotePrinter(run, judge, progress)();
     await run.detach();
     return undefined;
   }
@@ -123,6 +131,7 @@ export async function checkGoal(run: GoalRun): Promise<GoalJudge | undefined> {
   if (hasStages(goal) && !judge.isBetweenStages) status.printStage();
   print(formatMissing(missing, judge.isBetweenStages ? status.getLatest() : ''));
   print(formatStartOver(goal, judge.stage));
+  await createNotePrinter(run, judge, progress)();
   return undefined;
 }
 
@@ -132,6 +141,29 @@ export function printNextHint({ goal }: GoalRun, progress: ProgressFile, stage =
   const number = Math.min(seen + 1, hints.length);
   progress.update((before) => revealGoalHint(before, goal.name, hintOffset + number));
   print(formatGoalHint(goal, number, stage));
+}
+
+/** Returns a function that prints the notes about the learner's files, each once per stage. */
+export function createNotePrinter(
+  run: GoalRun,
+  judge: GoalJudge,
+  progress: ProgressFile,
+): () => Promise<void> {
+  const command = `npx course cluster goal ${run.goal.name} --restart-stage`;
+  const advisor = new FileAdvisor(run, judge, progress, {
+    withReferences: () => t('run `{command}`', { command: `${command} --references` }),
+    withOwnFiles: () => t('run `{command}`', { command }),
+  });
+  let shown: readonly string[] = [];
+  let offeredStage: number | undefined;
+  return async () => {
+    const { references, offer } = await advisor.read();
+    const notes = references.filter((note) => !shown.includes(note));
+    if (!judge.isBusy || judge.isBetweenStages) shown = references;
+    if (offer && offeredStage !== judge.pendingStage) notes.push(offer);
+    if (offer) offeredStage = judge.pendingStage;
+    if (notes.length > 0) print(`\n${renderMarkdown(notes.join('\n\n'))}\n`);
+  };
 }
 
 /** A status and the next task can both say that a stage is complete, but only the first should. */

@@ -37,6 +37,7 @@ export interface GoalKeyContext extends MoveKeyContext {
   /** Whether its cluster is stopped in the middle of a stage. */
   readonly isResumable: boolean;
   readonly canRestartStage: boolean;
+  readonly canTryReferences: boolean;
   readonly hasHint: boolean;
   readonly hasNext: boolean;
   readonly isCheckpoint: boolean;
@@ -128,6 +129,13 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
     press: (state) => ({ state: { ...state, confirming: 'restart-stage' } }),
   },
   {
+    keys: ['C'],
+    description: msg('Retry a failing stage with the reference solutions'),
+    disabledReason: (keyContext) =>
+      ifNotSetUp(keyContext) || (!keyContext.canTryReferences && messages.noReferencesToTry),
+    press: (state) => ({ state: { ...state, confirming: 'references' } }),
+  },
+  {
     keys: ['x'],
     description: msg('Leave the goal and delete its objects'),
     footer: ({ isCheckpoint }) => (isCheckpoint ? null : { rank: 3, label: msg('key::remove') }),
@@ -181,7 +189,7 @@ function ifNotSetUp(keyContext: GoalKeyContext): DisabledReason {
 }
 
 function setUp(state: GoalState, start: GoalStart): Outcome<GoalState> {
-  const stage = start === 'continue' || start === 'restart-stage' ? state.stage : undefined;
+  const stage = start === 'restart' || start === 'replace' ? undefined : state.stage;
   return {
     state: { ...state, status: 'setting-up', detail: null, hints: null, stage, top: 0 },
     effects: [{ effect: 'set-up-goal', goal: state.goal, start }],
@@ -198,13 +206,14 @@ function openNext(state: GoalState, context: ScreenContext): Outcome<GoalState> 
 }
 
 /**
- * Reveals the next hint and scrolls to it. It will start just past the page's current last line.
+ * Reveals the next hint and scrolls to it. It will start just past the last line before any offer.
  */
 function showHint(state: GoalState, context: ScreenContext): Outcome<GoalState> {
   const { goal } = state;
   const hints = currentStage(state).hintOffset + revealedHints(state, context.progress).length + 1;
+  const notes = state.notes && { ...state.notes, offer: undefined };
   return {
-    state: { ...state, hints, top: goalPage(state, context).lines.length + 1 },
+    state: { ...state, hints, top: goalPage({ ...state, notes }, context).lines.length + 1 },
     effects: [save((progress) => progress.saveGoalHint(goal.name, hints))],
   };
 }

@@ -83,9 +83,11 @@ function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
   if (status !== 'playing') return [...(obstacle ? [`**${obstacle}**`] : []), task, ...debrief];
   const isDeletedOnQuit = getGoalLifetime(goal) === 'one-sitting';
   return [
+    ...(state.notes?.references ?? []),
     task,
     ...(isDeletedOnQuit ? [t(messages.temporaryCluster)] : []),
     ...hintBlocks(state, context),
+    ...(state.notes?.offer ? [state.notes.offer] : []),
   ];
 }
 

@@ -32,6 +32,7 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
     stage: state.status === 'playing' ? state.stage : undefined,
     isResumable: state.status === 'absent' && state.stage !== undefined,
     canRestartStage: canRestartStage(state),
+    canTryReferences: Boolean(state.goal.throwaway && state.notes?.offer),
     hasHint: revealedHints(state, context.progress).length < currentStage(state).hints.length,
     isCheckpoint: state.isCheckpoint === true,
     leadsToCourse: leadsToCourse(state, context),
@@ -39,12 +40,13 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
   }),
   acceptsAction: ({ goal }, action) => action.type !== 'goal-updated' || action.goal === goal.name,
   reducers: {
-    'goal-updated': (state, { status, detail, stage, losses, pastDebrief }) => ({
+    'goal-updated': (state, { status, detail, stage, losses, pastDebrief, notes }) => ({
       ...state,
       status,
       detail,
       stage,
       pastDebrief,
+      notes,
       losses: losses ?? state.losses,
       confirming: losses ? 'replace' : keepQuestion(state, status),
       top: status === state.status && stage?.index === state.stage?.index ? state.top : 0,
@@ -77,17 +79,20 @@ export const goalScreen: Screen<GoalState, GoalKeyContext> = {
       const { atEnd } = scrollEdges(goalPage(state, context), state.top);
       return [
         ...(atEnd ? [] : [span(`${t(messages.moreBelow)}  `, 'muted')]),
-        ...(state.status === 'playing'
-          ? [span(t(canRestartStage(state) ? messages.shellInLaterStage : messages.shell))]
-          : []),
+        ...(state.status === 'playing' ? [span(t(suggestKeys(state)))] : []),
       ];
     },
     body: drawGoal,
   },
 };
 
-function canRestartStage({ goal, stage }: GoalState): boolean {
-  return getGoalLifetime(goal) === 'saved' && Boolean(stage?.index);
+function suggestKeys(state: GoalState): string {
+  if (state.notes?.offer) return messages.seeOffer;
+  return canRestartStage(state) ? messages.shellInLaterStage : messages.shell;
+}
+
+function canRestartStage({ goal, stage, notes }: GoalState): boolean {
+  return getGoalLifetime(goal) === 'saved' && Boolean(stage?.index || notes?.references.length);
 }
 
 /** The other questions are about the goal's objects, so they end when those are gone. */
@@ -99,5 +104,6 @@ function getConfirmation({ confirming, stage, losses }: GoalState): string {
   if (confirming === 'replace') return `${losses} ${t('Go ahead?')}`;
   if (confirming === 'leave') return t(messages.confirm.leave);
   if (confirming === 'restart-stage') return t(messages.confirm.restartStage);
+  if (confirming === 'references') return t(messages.confirm.references);
   return t(stage?.index ? messages.confirm.restartStages : messages.confirm.restart);
 }

@@ -2,15 +2,18 @@ import { getGoalStage } from '../../../../content/index.ts';
 import { goalProgress, isReached, listNextGoals } from '../../../../learner/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { difficultyLabel } from '../../components/item-labels.ts';
-import type { ClusterView, Goal, Progress, StageProgress } from '../../ports.ts';
+import type { ClusterView, FileNotes, Goal, Progress, StageProgress } from '../../ports.ts';
 import type { ItemStatus, ScreenContext } from '../../session/screen-context.ts';
 import type { Search } from '../../text/search.ts';
 
 /** A goal's status on the cluster. `absent` means that it isn't set up. */
 export type GoalStatus = 'connecting' | 'absent' | 'setting-up' | 'playing' | 'reached' | 'leaving';
 
-/** How to get into a goal. `replace` is a restart that may discard another goal's stages. */
-export type GoalStart = 'continue' | 'restart' | 'restart-stage' | 'replace';
+/**
+ * How to get into a goal. `replace` is a restart that may discard another goal's stages, and
+ * `references` begins the stage again with the reference solutions.
+ */
+export type GoalStart = 'continue' | 'restart' | 'restart-stage' | 'references' | 'replace';
 
 /** The state of the goal screen. */
 export interface GoalState {
@@ -36,6 +39,7 @@ export interface GoalState {
   readonly losses?: string | undefined;
   /** The debrief from when the goal was last reached. */
   readonly pastDebrief?: string | undefined;
+  readonly notes?: FileNotes | undefined;
   /** The first visible line. */
   readonly top: number;
 }

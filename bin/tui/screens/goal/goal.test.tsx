@@ -79,6 +79,23 @@ it('B begins a later stage again on a throwaway cluster, after asking', async ()
   expect(app.ports.calls).toContain('restart stage mill');
 });
 
+it('C begins a failing stage again with the reference solutions, and B goes back', async () => {
+  await openGoal(
+    withGoals(content.goals().map((goal) => ({ ...goal, laterStages, throwaway: true }))),
+  );
+  expect(await app.pressSlowly('enter', 'C')).toContain('C is for a stage that keeps failing');
+  app.ports.goals.notes = { references: [], offer: 'Try the reference solutions.' };
+  await runCheck(app.ports.goals.missing);
+  const question = await app.pressSlowly('C');
+  expect(question).toContain('Try the reference solutions.');
+  expect(question).toContain('and redo your fix?');
+  app.ports.goals.notes = { references: ['They run now.'], offer: undefined };
+  expect(await app.pressSlowly('y')).toContain('They run now.');
+  expect(app.ports.calls).toContain('restart stage mill with references');
+  await app.pressSlowly('B', 'y');
+  expect(app.ports.calls).toContain('restart stage mill');
+});
+
 it("asks before it discards another goal's finished stages", async () => {
   await openGoal();
   app.ports.goals.describeLosses = async () => 'This discards 1 finished stage of "mall".';

@@ -29,6 +29,10 @@ export const messages = {
   noStageToRestart: msg(
     'Only a later stage on a throwaway cluster can begin again. R starts over.',
   ),
+  seeOffer: msg('Is it your fix or your code? See the end of this page.'),
+  noReferencesToTry: msg(
+    'C is for a stage that keeps failing with your files on a throwaway cluster.',
+  ),
   shellHelp: ({ name }: Goal) =>
     t('Namespace: `{name}`. Run `exit`, then `h` for a hint or `R` to start over.', { name }),
   leaveShell: msg('Run `exit` to return to the goal screen.'),
@@ -41,6 +45,7 @@ export const messages = {
     restart: msg('Restart this goal and lose your changes to its objects?'),
     restartStages: msg('Start again from stage 1, and lose your changes?'),
     restartStage: msg('Begin this stage again, and lose the changes that you made in it?'),
+    references: msg('Begin again with the reference solutions, and redo your fix?'),
     leave: msg('Leave this goal and delete its objects?'),
   },
   lesson: (title: string) => t('Press `L` to open the lesson “{title}”.', { title }),

@@ -41,13 +41,16 @@ export async function explainFailedSetup(
   throwaway: ThrowawayManager,
   goal: string,
   cause: Error,
+  suspects: readonly string[],
 ): Promise<Error> {
   const view = await throwaway.view().catch(() => undefined);
   const error = view?.happenings.findLast((each) => each.kind === 'fault')?.message;
+  const files = joinItems(suspects.map((id) => `${id}.ts`));
   const lines = [
     t("The goal couldn't be set up with your code: {reason}", { reason: cause.message }),
     ...(error ? [t("The cluster's last error: {error}", { error })] : []),
     t('One of your files may have a bug that its tests miss.'),
+    ...(files ? [t('If the goal starts without them, look at {files} first.', { files })] : []),
   ];
   return new SetupFailedWithOwnParts(
     lines.map((line) => escapeControlChars(line)).join('\n'),

@@ -25,6 +25,15 @@ export function countFinishedStages({ index, state }: StageRecord): number {
   return state === 'open' || state === 'trial' ? index : index + 1;
 }
 
+/** A stage in which the reference solutions took over from the learner's files. */
+export interface ReferenceRun {
+  readonly index: number;
+  /** The exercises that the stage is about, and for which the learner's file had been running. */
+  readonly suspects: readonly string[];
+  /** Whether other files of theirs had been running too. */
+  readonly hasOthers: boolean;
+}
+
 /** What a goal with stages remembers between commands. */
 export interface StageRecords {
   /** Once the goal is set up, only the holder of the lock may write it. */
@@ -35,6 +44,9 @@ export interface StageRecords {
   readonly evidence: readonly (string | null)[];
   /** The exercises for which a throwaway cluster has used the learner's file since it started. */
   readonly own: readonly string[];
+  /** How often the learner has asked for a check or a test in the latest stage. */
+  readonly attempts: { readonly index: number; readonly count: number };
+  readonly referenceRuns: readonly ReferenceRun[];
 }
 
 /** The exclusive right to change the stage. It's lost when the process exits or the goal is removed. */

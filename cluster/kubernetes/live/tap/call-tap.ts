@@ -65,8 +65,9 @@ export class CallTap {
     const recordings = [...this.#goal.values()];
     if (command === 'stop') {
       for (const recording of recordings) recording.stop();
-      return recordings.flatMap((recording) => recording.list());
     }
+    if (command === 'stop' || command === 'read')
+      return recordings.flatMap((recording) => recording.list());
     if (command === 'clear') {
       this.#goal.clear();
     } else {

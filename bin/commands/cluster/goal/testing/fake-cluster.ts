@@ -3,6 +3,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ClusterFolder } from '../../../../../cluster/daemon/cluster-folder.ts';
+import { readThrowawayInfo } from '../../../../../cluster/daemon/throwaway-info.ts';
 import type { Goal, GoalRules, StageRules } from '../../../../../cluster/goals/engine/goal.ts';
 import type { GoalCluster } from '../../../../../cluster/goals/engine/goal-cluster.ts';
 import { goalLabel } from '../../../../../cluster/goals/engine/goal-label.ts';
@@ -38,11 +39,16 @@ export const fakeGoals = Object.entries(kinds).map(([name, { stages, ...kind }],
   };
 });
 
+/** The learner's passing files, and the stage that a bug in them breaks. */
+export const learnerFiles: { own: readonly string[]; brokenStage?: number | undefined } = {
+  own: [],
+};
+
 /** A cluster whose objects are the files on its disk, and whose memory is lost when it stops. */
 export class FakeCluster {
   readonly #folder: ClusterFolder;
 
-  constructor(root: string) {
+  constructor(private readonly root: string) {
     this.#folder = new ClusterFolder(root);
   }
 
@@ -60,6 +66,10 @@ export class FakeCluster {
     const { isRunning } = this;
     rmSync(this.#folder.running, { force: true });
     return isRunning;
+  }
+
+  get own(): readonly string[] {
+    return readThrowawayInfo(this.root)?.usesWorkspace === false ? [] : learnerFiles.own;
   }
 
   /** Only lasts until the cluster stops. */
@@ -94,6 +104,8 @@ export class FakeCluster {
   /** Lists the goal that's set up as its namespace. Unknown requests get the fake itself. */
   readonly request = async (request: object) => {
     if ('goalTap' in request && request.goalTap === 'stop') return { told: this.#takeCalls() };
+    if ('goalTap' in request && request.goalTap === 'read')
+      return { told: [JSON.stringify({ exercise: 'scheduler/fit', wrote: [] })] };
     if (!('web' in request)) return { cluster: this };
     const items = fakeGoals
       .filter(({ name }) => this.has(name))
@@ -101,7 +113,11 @@ export class FakeCluster {
     return { web: { status: 200, body: JSON.stringify({ items }) } };
   };
 
-  readonly view = async () => ({ parts: [], happenings: [], addons: [] });
+  readonly view = async () => ({
+    parts: this.own.map((exercise) => ({ exercise, own: true })),
+    happenings: [],
+    addons: [],
+  });
 }
 
 export async function findFakeCluster({ connection }: Pick<GoalCluster, 'connection'>) {
@@ -109,12 +125,22 @@ export async function findFakeCluster({ connection }: Pick<GoalCluster, 'connect
   return (response as unknown as { cluster: FakeCluster }).cluster;
 }
 
+const decisions: StageRules['decisions'] = {
+  exercise: 'scheduler/fit',
+  listens: ['fit'],
+  summarize: async (calls) =>
+    calls.map(() => ({ asked: 'fit(web)', answered: 'true', meaning: 'It fits.' })),
+};
+
 /** A stage passes once the learner has fixed it, unless they've damaged the disk. */
 export function createFakeRules(name: string): GoalRules {
   const { kind, laterStages } = fakeGoals.find((goal) => goal.name === name)!;
   const createStage = (index: number): StageRules => ({
+    ...(learnerFiles.own.length > 0 && { decisions }),
     async prepare(cluster) {
       const fake = await findFakeCluster(cluster);
+      if (fake.own.includes('breaks/setup') && learnerFiles.brokenStage === index)
+        throw new Error('A Pod never started.');
       fake.write(name);
       fake.memory = 'trigger';
     },
@@ -123,20 +149,14 @@ export function createFakeRules(name: string): GoalRules {
       if (fake.has('damage')) return 'The data is damaged.';
       // As in the real outages, the first trigger doesn't survive a restart.
       if (kind === 'outage' && index === 0 && fake.memory === '') return undefined;
-      return fake.has(`fix-${index}`) ? undefined : `Part ${index + 1} is broken.`;
+      const hasBug = fake.own.length > 0 && learnerFiles.brokenStage === index;
+      return fake.has(`fix-${index}`) && !hasBug ? undefined : `Part ${index + 1} is broken.`;
     },
   });
   return {
     ...createStage(0),
     ...(laterStages && { laterStages: laterStages.map((_, index) => createStage(index + 1)) }),
-    ...(name === 'checkpoint' && {
-      decisions: {
-        exercise: 'scheduler/fit',
-        listens: ['fit'],
-        summarize: async (calls) =>
-          calls.map(() => ({ asked: 'fit(web)', answered: 'true', meaning: 'It fits.' })),
-      },
-    }),
+    ...(name === 'checkpoint' && { decisions }),
     ...(kind === 'outage' && {
       causes: [{ summary: 'A trigger fired.', findEvidence: async () => 'trigger' }],
     }),

@@ -1,6 +1,7 @@
 import { cpSync, rmSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
+import { vi } from 'vitest';
 import { deleteThrowaway } from '../../../../../cluster/daemon/delete-cluster.ts';
 import { isAbandoned, isResumable } from '../../../../../cluster/daemon/is-abandoned.ts';
 import { openStageFiles } from '../../../../../cluster/daemon/stage-files.ts';
@@ -14,7 +15,7 @@ import { GoalManager } from '../../../launch/goal-manager.ts';
 import { requireCluster } from '../../current-cluster.ts';
 import { down } from '../../down.ts';
 import { goal } from '../goal.ts';
-import { FakeCluster, fakeGoals } from './fake-cluster.ts';
+import { FakeCluster, fakeGoals, learnerFiles } from './fake-cluster.ts';
 import { terminal } from './fake-terminal.ts';
 
 /** Higher than any system's largest PID. */
@@ -33,6 +34,7 @@ export class FakeLearner {
     this.#own = new FakeCluster(workspace);
     this.#throwawayRoot = getThrowawayRoot(workspace);
     this.#own.start();
+    Object.assign(learnerFiles, { own: [], brokenStage: undefined });
   }
 
   /** Returns what the line printed. */
@@ -58,6 +60,10 @@ export class FakeLearner {
     },
     status: () => requireCluster({ workspace: this.workspace }),
     fix: async () => this.#write((index) => `fix-${index}`),
+    pass: async (own) => Object.assign(learnerFiles, { own }),
+    'break-stage': async ([number]) =>
+      Object.assign(learnerFiles, { brokenStage: Number(number) - 1 }),
+    wait: async ([minutes]) => vi.setSystemTime(Date.now() + Number(minutes) * 60_000),
     damage: async () => this.#write(() => 'damage'),
     'ctrl-c': () => this.#interrupt(),
     'leave-screen': () => this.#closeScreen(),
@@ -76,6 +82,7 @@ export class FakeLearner {
       hint: has('hint'),
       leave: has('leave'),
       solution: has('solution'),
+      references: has('references'),
       restart: has('restart'),
       restartStage: has('restart-stage'),
     };
@@ -92,7 +99,8 @@ export class FakeLearner {
     const selected = fakeGoals.find((each) => each.name === name)!;
     this.#screen ??= new GoalManager(this.workspace, async () => this.#own.start());
     const screen = this.#screen;
-    if (rest.includes('--restart-stage')) await screen.restartStage(selected);
+    if (rest.includes('--restart-stage'))
+      await screen.restartStage(selected, rest.includes('--references'));
     if (!(await screen.resume(selected))) {
       const losses = await screen.describeLosses(selected);
       if (losses) terminal.print(`${losses}\n`);
@@ -106,6 +114,8 @@ export class FakeLearner {
       missing = await checker.check();
     }
     terminal.print(`[stage ${checker.getStage().index + 1}] ${missing ?? 'Reached.'}\n`);
+    const { references, offer = '' } = await checker.getNotes();
+    terminal.print([...references, offer].join('\n'));
   }
 
   async #closeScreen(): Promise<void> {

@@ -1,0 +1,77 @@
+import type { CallSummary } from '#scene';
+import type { DecidedCall, Goal, ReferenceRun } from '../../../../cluster/index.ts';
+import { hasStages } from '../../../../content/index.ts';
+import { escapeControlChars } from '../../../../text/index.ts';
+import { joinItems, joinSentences, t } from '../../../../text/messages.ts';
+
+/** How the learner begins a stage again, as phrases such as "press `B`". */
+export interface RestartActions {
+  withReferences(): string;
+  withOwnFiles(): string;
+}
+
+/** Says how to find out whether the learner's files keep a stage from passing. */
+export function formatOffer(
+  { name, throwaway }: Goal,
+  suspects: readonly string[],
+  calls: readonly DecidedCall[],
+  actions: RestartActions,
+): string {
+  const experiment = throwaway
+    ? t(
+        "To find out, begin this stage again with the reference solutions: {action}. You'll have to redo your fix, but your files won't change.",
+        { action: actions.withReferences() },
+      )
+    : t(
+        "To find out, run `npx course cluster down` and `npx course cluster up --references`, and start over with `npx course cluster goal {name} --restart`. You'll have to redo your fixes. If the same ones then pass, look at your {files} first: `console.log` output appears in `npx course cluster logs`. To go back to your files, restart the cluster without `--references`.",
+        { name, files: formatFiles(suspects) },
+      );
+  return [
+    `## ${t('Is it your fix or your code?')}`,
+    t('This cluster runs your own files, and a file can have a bug that its tests miss.'),
+    ...suspects.flatMap((id) => formatRecentCalls(id, calls)),
+    experiment,
+  ].join('\n\n');
+}
+
+/** Leaves out each call's meaning, which is written for a stage that has passed. */
+function formatRecentCalls(id: string, calls: readonly DecidedCall[]): string[] {
+  const blocks = calls.filter(({ exercise }) => exercise === id).map(formatCallBlock);
+  if (blocks.length === 0) return [];
+  return [t('In this stage, your {file} decided:', { file: formatFiles([id]) }), ...blocks];
+}
+
+export function describeReferenceStage(actions: RestartActions): string {
+  return t(
+    "This stage runs on the reference solutions. If it fails here too, check your fix, although that doesn't prove that your files are correct. To begin it again with your files, {action}.",
+    { action: actions.withOwnFiles() },
+  );
+}
+
+/** Says that a stage was completed with the reference solutions, and what follows from that. */
+export function formatSuspects(goal: Goal, { index, suspects, hasOthers }: ReferenceRun): string {
+  const result = hasStages(goal)
+    ? t('You completed stage {number} with the reference solutions.', { number: index + 1 })
+    : t('You reached this goal with the reference solutions.');
+  if (suspects.length === 0) return result;
+  const finding = t('If the same fix failed with your files, suspect your {files}.', {
+    files: formatFiles(suspects),
+  });
+  const others = t("Your other files were replaced too, so they aren't ruled out.");
+  const advice = t(
+    'To look for the bug, add `console.log` calls, start over with `npx course cluster goal {name} --restart`, and read their output in `npx course cluster logs`.',
+    { name: goal.name },
+  );
+  return `${joinSentences([result, finding, ...(hasOthers ? [others] : [])])}\n\n${advice}`;
+}
+
+export function formatFiles(exercises: readonly string[]): string {
+  return joinItems(exercises.map((exercise) => `\`${exercise}.ts\``));
+}
+
+export function formatCallBlock({ asked, answered }: CallSummary): string {
+  const lines = [asked, `→ ${answered}`].map((text) =>
+    escapeControlChars(text.replace(/\s+/g, ' ')),
+  );
+  return ['```text', ...lines, '```'].join('\n');
+}
