@@ -12,7 +12,7 @@ import { findWorkspace, openProgress } from '../../../../learner/index.ts';
 import { t } from '../../../../text/messages.ts';
 import type { GoalJudge } from './goal-judge.ts';
 import { formatCauses } from './stage-wording.ts';
-import { formatCallBlock, formatFiles, formatSuspects } from './suspect-wording.ts';
+import { formatCallBlock, formatFiles, formatReferenceRuns } from './suspect-wording.ts';
 import { listRunningFiles } from './suspects.ts';
 
 /** What a cluster reported about a goal that was reached. */
@@ -52,8 +52,9 @@ export function formatDebrief(
   debrief: Debrief,
   workspace: string,
 ): string | undefined {
+  const stageCount = 1 + (goal.laterStages?.length ?? 0);
   const sections = [
-    ...(debrief.referenceRuns ?? []).map((run) => formatSuspects(goal, run)),
+    ...formatReferenceRuns(goal, debrief.referenceRuns ?? [], stageCount),
     rules.causes && describeCauses(rules.causes, debrief, workspace),
     creditLearner(goal, rules, debrief),
   ];

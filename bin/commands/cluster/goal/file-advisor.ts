@@ -8,7 +8,7 @@ import type { GoalRun } from './goal-run.ts';
 import {
   describeReferenceStage,
   formatOffer,
-  formatSuspects,
+  formatReferenceRuns,
   type RestartActions,
 } from './suspect-wording.ts';
 import { findSuspects, getStageRules, listRunningFiles } from './suspects.ts';
@@ -66,7 +66,7 @@ export class FileAdvisor {
     const runs = judge.cluster.connection.stageStore?.read('referenceRuns') ?? [];
     const isCurrent = runs.length > 0 && run.isOnReferences && !judge.isBusy;
     return [
-      ...runs.filter((each) => each.index < index).map((each) => formatSuspects(run.goal, each)),
+      ...formatReferenceRuns(run.goal, runs, index),
       ...(isCurrent ? [describeReferenceStage(this.actions)] : []),
     ];
   }

@@ -151,7 +151,9 @@ export class GoalRun {
     const runs = store.read('referenceRuns') ?? [];
     if (runs.length === 0) return;
     const index = await this.#findPendingStage();
-    const completed = runs.filter((run) => run.index < index);
+    const completed = runs
+      .filter((run) => run.index < index)
+      .map((run) => ({ end: index, ...run }));
     store.write('referenceRuns', completed);
     this.throwaway.switchTo('workspace');
   }

@@ -48,11 +48,24 @@ export function describeReferenceStage(actions: RestartActions): string {
   );
 }
 
-/** Says that a stage was completed with the reference solutions, and what follows from that. */
-export function formatSuspects(goal: Goal, { index, suspects, hasOthers }: ReferenceRun): string {
-  const result = hasStages(goal)
-    ? t('You completed stage {number} with the reference solutions.', { number: index + 1 })
-    : t('You reached this goal with the reference solutions.');
+/** Says which of the first `finished` stages took the reference solutions, and what follows. */
+export function formatReferenceRuns(
+  goal: Goal,
+  runs: readonly ReferenceRun[],
+  finished: number,
+): string[] {
+  return Array.from({ length: finished }).flatMap((_, stage) => {
+    const run = runs.find(({ index, end = finished }) => index <= stage && stage < end);
+    if (!run) return [];
+    const result = hasStages(goal)
+      ? t('You completed stage {number} with the reference solutions.', { number: stage + 1 })
+      : t('You reached this goal with the reference solutions.');
+    // The learner's files never ran the stages after the first of them.
+    return stage === run.index ? addSuspects(result, goal, run) : result;
+  });
+}
+
+function addSuspects(result: string, goal: Goal, { suspects, hasOthers }: ReferenceRun): string {
   if (suspects.length === 0) return result;
   const finding = t('If the same fix failed with your files, suspect your {files}.', {
     files: formatFiles(suspects),

@@ -32,6 +32,8 @@ export interface ReferenceRun {
   readonly suspects: readonly string[];
   /** Whether other files of theirs had been running too. */
   readonly hasOthers: boolean;
+  /** The stage in which the learner went back to their files, if they have. */
+  readonly end?: number;
 }
 
 /** What a goal with stages remembers between commands. */
