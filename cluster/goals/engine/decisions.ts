@@ -29,6 +29,9 @@ export interface Decisions<RecordedCall extends Call<unknown> = Call<unknown>> {
   ): Promise<readonly (CallSummary | undefined)[]>;
 }
 
+/** About one line of a terminal. */
+const maxValueLength = 72;
+
 type OneOrMore = Decisions | readonly Decisions[];
 
 export function listDecisions({ decisions = [] }: { decisions?: OneOrMore } = {}): Decisions[] {
@@ -52,7 +55,10 @@ export async function recordCalls(
     await connection.request({ goalTap: { calls: { [exercise]: listens }, about } });
 }
 
-/** Summarizes the recordings, and by default stops them. They have no calls to reference solutions. */
+/**
+ * Summarizes the recordings, which have no calls to reference solutions. `read` is for a stage that
+ * hasn't passed, and leaves them running.
+ */
 export async function readDecisions(
   cluster: GoalCluster,
   decisions: OneOrMore = [],
@@ -69,7 +75,23 @@ export async function readDecisions(
     const failedCalls = own.filter((call) => 'thrown' in call);
     // The results come from the learner's code. One in an odd shape mustn't cost them the goal.
     const summaries = await entry.summarize(calls, cluster, failedCalls).catch(() => []);
-    decided.push(...summaries.flatMap((summary) => (summary ? { ...summary, exercise } : [])));
+    const found = summaries.flatMap((summary) => summary ?? []);
+    // A goal looks for the calls that solve it, which a file with a bug may never make.
+    if (found.length === 0 && goalTap === 'read') found.push(...describeLatestCall(calls));
+    decided.push(...found.map((summary) => ({ ...summary, exercise })));
   }
   return decided;
+}
+
+/** Describes the latest call that wrote or returned something. Only names are shown as arguments. */
+function describeLatestCall(calls: readonly Call[]): CallSummary[] {
+  const call = calls.findLast(({ wrote, result }) => wrote.length > 0 || result !== undefined);
+  if (!call) return [];
+  const isName = (arg: unknown) => typeof arg === 'string' && arg.length <= maxValueLength;
+  const args = call.args.map((arg) => (isName(arg) ? JSON.stringify(arg) : '…'));
+  const writes = call.wrote.map(({ verb, resource, key }) => `${verb} ${resource} ${key}`);
+  const outcome = writes.join(', ') || JSON.stringify(call.result);
+  const answered =
+    outcome.length > maxValueLength ? `${outcome.slice(0, maxValueLength)}…` : outcome;
+  return [{ asked: `${call.name}(${args.join(', ')})`, answered, meaning: '' }];
 }
