@@ -29,10 +29,21 @@ export interface Decisions<RecordedCall extends Call<unknown> = Call<unknown>> {
   ): Promise<readonly (CallSummary | undefined)[]>;
 }
 
+/** About one line of a terminal. */
+const maxValueLength = 72;
+
 type OneOrMore = Decisions | readonly Decisions[];
 
 export function listDecisions({ decisions = [] }: { decisions?: OneOrMore } = {}): Decisions[] {
   return [decisions].flat();
+}
+
+/** Returns the exercises among `own` whose calls decide a stage. */
+export function listDecidingFiles(
+  stage: { decisions?: OneOrMore } | undefined,
+  own: readonly string[],
+): string[] {
+  return own.filter((id) => listDecisions(stage).some(({ exercise }) => exercise === id));
 }
 
 /** Starts or continues the recordings. */
@@ -44,12 +55,16 @@ export async function recordCalls(
     await connection.request({ goalTap: { calls: { [exercise]: listens }, about } });
 }
 
-/** Stops the recordings and summarizes them. A reference solution's calls are never recorded. */
+/**
+ * Summarizes the recordings, which have no calls to reference solutions. `read` is for a stage that
+ * hasn't passed, and leaves them running.
+ */
 export async function readDecisions(
   cluster: GoalCluster,
   decisions: OneOrMore = [],
+  goalTap: 'stop' | 'read' = 'stop',
 ): Promise<DecidedCall[]> {
-  const response = await cluster.connection.request({ goalTap: 'stop' });
+  const response = await cluster.connection.request({ goalTap });
   const texts = 'told' in response ? (response.told as string[]) : [];
   const recorded = texts.map((text): Call | FailedCall => JSON.parse(text));
   const decided: DecidedCall[] = [];
@@ -60,7 +75,23 @@ export async function readDecisions(
     const failedCalls = own.filter((call) => 'thrown' in call);
     // The results come from the learner's code. One in an odd shape mustn't cost them the goal.
     const summaries = await entry.summarize(calls, cluster, failedCalls).catch(() => []);
-    decided.push(...summaries.flatMap((summary) => (summary ? { ...summary, exercise } : [])));
+    const found = summaries.flatMap((summary) => summary ?? []);
+    // A goal looks for the calls that solve it, which a file with a bug may never make.
+    if (found.length === 0 && goalTap === 'read') found.push(...describeLatestCall(calls));
+    decided.push(...found.map((summary) => ({ ...summary, exercise })));
   }
   return decided;
+}
+
+/** Describes the latest call that wrote or returned something. Only names are shown as arguments. */
+function describeLatestCall(calls: readonly Call[]): CallSummary[] {
+  const call = calls.findLast(({ wrote, result }) => wrote.length > 0 || result !== undefined);
+  if (!call) return [];
+  const isName = (arg: unknown) => typeof arg === 'string' && arg.length <= maxValueLength;
+  const args = call.args.map((arg) => (isName(arg) ? JSON.stringify(arg) : '…'));
+  const writes = call.wrote.map(({ verb, resource, key }) => `${verb} ${resource} ${key}`);
+  const outcome = writes.join(', ') || JSON.stringify(call.result);
+  const answered =
+    outcome.length > maxValueLength ? `${outcome.slice(0, maxValueLength)}…` : outcome;
+  return [{ asked: `${call.name}(${args.join(', ')})`, answered, meaning: '' }];
 }

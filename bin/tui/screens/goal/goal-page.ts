@@ -84,12 +84,14 @@ function markdownBlocks(state: GoalState, context: ScreenContext): string[] {
   if (status !== 'playing') return [...(obstacle ? [`**${obstacle}**`] : []), task, ...debrief];
   const isDeletedOnQuit = getGoalLifetime(goal) === 'one-sitting';
   return [
+    ...(state.notes?.references ?? []),
     task,
     ...(isDeletedOnQuit ? [t(messages.temporaryCluster)] : []),
     // The lesson's title would give too much away in the first hint.
     ...hintBlocks(state, context).map((hint, index) =>
       index === 1 ? `${hint}\n\n${suggestLesson(state, context)}` : hint,
     ),
+    ...(state.notes?.offer ? [state.notes.offer] : []),
   ];
 }
 
