@@ -85,6 +85,16 @@ describe.each(repairs)('$goal', ({ exercise, goal }) => {
     );
 });
 
+it.each([
+  { goal: 'chocolatier', id: 'etcd/mvcc-store' },
+  { goal: 'hotel', id: 'etcd/watch' },
+  { goal: 'box-office', id: 'apiserver/registry' },
+] as const)('$goal has no call to show before the learner has acted', async ({ goal, id }) => {
+  const { harness, cluster } = await start(goal, { [id]: (await loadReferences())[id] });
+  await harness.advanceSeconds(5);
+  expect(await readDecisions(cluster, (await loadRules(goal)).decisions)).toEqual([]);
+});
+
 it('shows no calls if the reference solution stood in', async () => {
   expect(await (await start('glassworks')).solve()).toEqual([]);
 });

@@ -285,7 +285,7 @@ describe('signal-box', nightly, () => {
     await harness.request({ goalTap: 'clear' });
     expect(await runTrial()).toBe('passed');
     expect(await readCalls()).toMatch(
-      /:railway\) → \[\]\narrive\((\d+), .*:default\) → \[\]\nfinish.*\[start \1\]$/,
+      /:railway\) → \[\]\narrive\(a Lease renewal, .*:default\) → \[\]\nfinish\(a \D+\) → \[start: a Lease renewal\]$/,
     );
   });
 

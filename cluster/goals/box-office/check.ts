@@ -68,7 +68,7 @@ export const decisions: Decisions<UpdateCall> = {
         Number(metadata?.resourceVersion) < Number(before?.result.metadata.resourceVersion),
     );
     return [
-      before && summarizeUpdate(before, t('This was the last write before yours.')),
+      before && change && summarizeUpdate(before, t('This was the last write before yours.')),
       conflict && {
         asked: formatUpdate(conflict.args[0]),
         answered: '409 Conflict',
@@ -79,14 +79,13 @@ export const decisions: Decisions<UpdateCall> = {
           change,
           change.args[0].metadata?.resourceVersion
             ? t(
-                'The version matched, so your registry stored your price. (If you sent a patch without a version, the apiserver filled in the latest, and you were only lucky.)',
+                "The version matched, so your registry stored your price. (If you sent a patch without a version, the apiserver filled in the latest, which doesn't protect a sale that came in between.)",
               )
             : t(
-                'Your update had no version to check. You were lucky that no sale came in between.',
+                'Your update had no version to check, so nothing protected a sale that came in between.',
               ),
         ),
-      after &&
-        summarizeUpdate(after, t('The next sale built on your version, so nothing was lost.')),
+      after && summarizeUpdate(after, t('The next sale built on your version.')),
     ];
   },
 };

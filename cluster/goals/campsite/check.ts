@@ -74,7 +74,10 @@ export const decisions: Decisions<FilterCall> = {
           t('At that time, the tent was on the other node, but in the same zone.'),
         ),
       after &&
-        summarizeCall(after, t("After your change, the tent's rule didn't cover this node.")),
+        summarizeCall(
+          after,
+          t('This time, your filter found no rule that keeps the Pod off the node.'),
+        ),
     ];
   },
 };

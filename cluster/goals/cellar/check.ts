@@ -69,7 +69,7 @@ export const decisions: Decisions<Call> = {
       provisioning &&
         describeBinding(
           provisioning,
-          findWritten(provisioning, 'create', 'persistentvolumes')!,
+          t('a new volume'),
           t(
             '`sync` asks your `findVolume` which volume a claim should get. It skipped the old volume, so the claim got a new, empty one.',
           ),

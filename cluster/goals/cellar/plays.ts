@@ -15,4 +15,7 @@ export const nearMiss: GoalAttempt = async (cluster) => {
 };
 
 /** The calls that are shown after the solution, with their results. */
-export const expectedCalls: RegExp[] = [/binds wine to pvc-/, /binds wine to cellar-shelf$/];
+export const expectedCalls: RegExp[] = [
+  /binds wine to a new volume$/,
+  /binds wine to cellar-shelf$/,
+];

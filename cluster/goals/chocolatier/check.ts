@@ -60,6 +60,8 @@ export const decisions: Decisions<ReadCall> = {
   // A watch can reveal the old value too.
   listens: ['MvccStore.range', 'MvccStore.changes'],
   async summarize(calls, cluster) {
+    // These calls contain the answer, and the setup has already made some of them.
+    if (await check(cluster)) return [];
     const { versions, answer, originalUid } = await readGoalState<State>(cluster);
     const isAnswer = (kv: KeyValue): boolean =>
       kv.key === key && kv.value.includes(originalUid) && kv.value.includes(versions[answer]!);

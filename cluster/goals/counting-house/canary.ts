@@ -18,9 +18,9 @@ const decisions: Decisions<Call<[StatefulSet, number, string], string>> = {
     const call = calls.findLast(({ args: [, ordinal] }) => ordinal === 0);
     if (!call || call.result === call.args[2]) return [];
     const meaning = t(
-      'The test deleted `ledger-0`. Its ordinal is below the partition, so your `revisionFor` chose the old revision instead of the newest.',
+      "Your `revisionFor` chose the old revision instead of the newest. That's how a partition holds back the Pods below it, even when they're replaced.",
     );
-    return [{ asked: `revisionFor(ledger, 0, '${call.args[2]}')`, answered: call.result, meaning }];
+    return [{ asked: 'revisionFor(ledger-0, …)', answered: t('the old revision'), meaning }];
   },
 };
 

@@ -27,9 +27,9 @@ const decisions: Decisions<PlanCall> = {
     if (!call) return [];
     const names = call.args[1].map(({ metadata }) => metadata.name);
     const meaning = t(
-      'As long as the old `ledger-0` existed, your `needOf` returned `wait`. Once it was gone, your `fillOrdinals` asked for a new one.',
+      'Your `needOf` decides whether to wait for the old `ledger-0`. Here, your `fillOrdinals` asked for a new one.',
     );
-    const answered = `create: [${call.result.create.join(', ')}]`;
+    const answered = `create: [${call.result.create.map((ordinal) => `ledger-${ordinal}`).join(', ')}]`;
     return [{ asked: `planPods(ledger, [${names.join(', ')}])`, answered, meaning }];
   },
 };

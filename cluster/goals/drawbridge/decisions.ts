@@ -4,15 +4,16 @@ import type { Decisions } from '../engine/decisions.ts';
 import { readGoalState } from '../engine/goal-state.ts';
 import type { Claim } from './claim.ts';
 
-/** Times are shown from the election on, and lease ids in hexadecimal, as etcdctl prints them. */
+/** Times are shown from the election on. */
 export const decisions: Decisions<Call<[now: number], number[] | undefined>> = {
   exercise: 'etcd/lease',
   listens: ['Lessor.promote', 'Lessor.expired'],
   about: 'Lessor',
   async summarize(calls, cluster) {
-    const { lease } = await readGoalState<Claim>(cluster);
+    const claim = await readGoalState<Claim | null>(cluster);
+    if (!claim || claim.stage === 'taken') return [];
     const expiry = calls.find(
-      ({ name, result }) => name === 'Lessor.expired' && result?.includes(lease),
+      ({ name, result }) => name === 'Lessor.expired' && result?.includes(claim.lease),
     );
     if (!expiry) return [];
     const [now] = expiry.args;
@@ -28,7 +29,7 @@ export const decisions: Decisions<Call<[now: number], number[] | undefined>> = {
       },
       {
         asked: `expired(now${elapsed})`,
-        answered: `[${expiry.result!.map((id) => id.toString(16).padStart(16, '0')).join(', ')}]`,
+        answered: `[${expiry.result!.map((id) => (id === claim.lease ? t('your lease') : t('another lease'))).join(', ')}]`,
         meaning: t(
           'Your `expired` reported the lease, so the leader sent a revoke through the log, and your `revoke` deleted the lock.',
         ),

@@ -22,5 +22,5 @@ export const nearMiss = holdLock();
 /** The calls that are shown after the solution, with their results. */
 export const expectedCalls: RegExp[] = [
   /^promote\(now\) → resets every lease/,
-  /^expired\(now \+ 11 s\) → \[[\da-f]{16}\]$/,
+  /^expired\(now \+ 11 s\) → \[your lease\]$/,
 ];

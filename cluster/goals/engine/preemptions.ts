@@ -27,7 +27,7 @@ function describePreemption(call: PreemptCall | undefined): CallSummary | undefi
     asked: `preempt(${pod.metadata.name}, …)`,
     answered: `${nodeName}, victims: ${victims.map(({ metadata }) => metadata.name).join(', ')}`,
     meaning: t(
-      "The Pod didn't fit, and its priority of {higher} beat {lower}. Your `selectVictims` chose the victims, and your `pickNode` chose the node.",
+      "The Pod didn't fit. It had priority {higher}, against the first victim's {lower}. Your `selectVictims` chose the victims, and your `pickNode` chose the node.",
       {
         higher: pod.spec?.priority ?? 0,
         lower: victims[0]?.spec?.priority ?? 0,

@@ -41,20 +41,23 @@ export const decisions: Decisions<Call<[unknown, unknown, { name: string }], str
     const routed = traces.filter(({ targets }) => targets.length > 0);
     const after = routed.at(-1);
     const before = routed.findLast(({ targets }) => targets[0]!.port !== after!.targets[0]!.port);
+    const pods = await cluster.list('pods');
+    const getName = (ip: string): string =>
+      pods.find(({ status }) => status?.podIP === ip)?.metadata.name ?? t('an earlier Pod');
     return [before, after].map(
       (trace) =>
         trace && {
           asked: `iptablesRules(Services, endpoints, ${trace.node})`,
           answered: t('DNAT from {address} to {targets}', {
-            address: `${address}:${packet.port}`,
+            address: `ferry:${packet.port}`,
             targets: joinItems(
-              trace.targets.map(({ destination, port }) => `${destination}:${port}`),
+              trace.targets.map(({ destination, port }) => `${getName(destination)}:${port}`),
             ),
           }),
           meaning:
-            trace === before
-              ? t('Your rules followed the endpoints, to a port where nothing was listening.')
-              : t('When the endpoints changed, your function wrote new rules.'),
+            before && trace === after
+              ? t('When the endpoints changed, your function wrote new rules.')
+              : t('Your rules followed the endpoints, whether or not anything listened there.'),
         },
     );
   },

@@ -12,6 +12,6 @@ export const nearMiss = setPorts(3000, 3000);
 
 /** The calls that are shown after the solution, with their results. */
 export const expectedCalls: RegExp[] = [
-  /:8080 to [\d.]+:8080, [\d.]+:8080$/,
-  /:8080 to [\d.]+:3000, [\d.]+:3000$/,
+  /ferry:8080 to ferry-\S+:8080, ferry-\S+:8080$/,
+  /ferry:8080 to ferry-\S+:3000, ferry-\S+:3000$/,
 ];

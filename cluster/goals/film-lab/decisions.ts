@@ -11,12 +11,20 @@ export const allocations: Decisions<AllocateCall> = {
   exercise: 'scheduler/device-allocation',
   listens: ['allocate'],
   summarize: async (calls) => [
-    describeAllocation(calls, 1, t('Your allocator chose this GPU for `editor`.')),
-    describeAllocation(calls, 2, t('It searched the free GPUs for a pair that suited a reel.')),
+    describeAllocation(
+      calls,
+      1,
+      t('Your allocator chose this GPU for a claim that needs only one, as `editor` does.'),
+    ),
+    describeAllocation(
+      calls,
+      2,
+      t('Your allocator searched the free GPUs for a pair that suited this claim.'),
+    ),
   ],
 };
 
-/** Shows the last Pod that the Job created for reel 0, which replaced a preempted one. */
+/** Shows the last Pod that the Job created for reel 0, which may replace a preempted one. */
 export const replacement: Decisions<SyncCall> = {
   exercise: 'controllers/job',
   listens: ['JobController.sync'],
@@ -29,7 +37,7 @@ export const replacement: Decisions<SyncCall> = {
         asked: "sync('film-lab/film')",
         answered: `create ${created.join(', ')}`,
         meaning: t(
-          "After the preemption, your `wantedPods` asked for more Pods than were active. The course's code applied the failure policy and chose each new Pod's reel.",
+          "Your `wantedPods` asked for more Pods than were active, which is also how a preempted Pod gets replaced. The course's code applies the failure policy and chooses each new Pod's reel.",
         ),
       },
     ];

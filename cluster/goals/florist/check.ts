@@ -3,18 +3,17 @@ import { parse } from 'yaml';
 import { t } from '../../../text/messages.ts';
 import { resourceUrl } from '../../kubernetes/objects/resource-url.ts';
 import type { StageRules } from '../engine/goal.ts';
-import { type GoalCluster, pollsPerSecond } from '../engine/goal-cluster.ts';
-import { waitUntilPasses } from '../engine/outage/polling.ts';
+import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { suggestRestart } from '../engine/suggest-restart.ts';
 import { campaignStage } from './campaign.ts';
 import { createObject, findObject, type ObjectName, survives } from './ownership.ts';
-import { checkOnline, checkReady, findWebsite, listChildren, website } from './websites.ts';
+import { checkReady, findWebsite, siteNames, website } from './websites.ts';
 
 export { restoreDecisions as decisions } from './decisions.ts';
+export { trial } from './sabotage.ts';
 export const laterStages: readonly StageRules[] = [campaignStage];
 
 const downtown: ObjectName = { apiVersion: 'florist.example/v1', kind: 'Shop', name: 'downtown' };
-const siteNames = ['roses', 'tulips'];
 /** As in the backup in objects.yaml. The learner may have edited the cluster's copy. */
 const rosesPage = 'A dozen red roses';
 
@@ -57,19 +56,3 @@ async function checkSite(
     return t("The Website `roses` doesn't have the backup's page.");
   return checkReady(cluster, name);
 }
-
-/** A fix that was made to a child disappears with it, so only the Websites' specs count. */
-export const trial: StageRules['trial'] = async (cluster, report) => {
-  for (const name of siteNames) {
-    for (const { url } of await listChildren(cluster, name)) {
-      await cluster.request({ method: 'DELETE', url });
-    }
-  }
-  const findProblem = async (): Promise<string | undefined> => {
-    const problems = await Promise.all(siteNames.map((name) => checkOnline(cluster, name)));
-    const problem = problems.find(Boolean);
-    if (problem) report(t('The children were deleted. {problem}', { problem }));
-    return problem;
-  };
-  return waitUntilPasses(cluster, findProblem, 60 * pollsPerSecond);
-};

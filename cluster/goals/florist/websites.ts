@@ -2,6 +2,7 @@
 // their label, and pages through the directory.
 import {
   apiResources,
+  type Deployment,
   type Pod,
   type Stored,
   type Website,
@@ -16,6 +17,8 @@ import { curlFrom } from '../engine/trials/container-exec.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
 import { findObject, type ObjectName } from './ownership.ts';
 
+/** The Websites of the first stage. */
+export const siteNames = ['roses', 'tulips'];
 const childResources = [apiResources.configmaps, apiResources.deployments, apiResources.services];
 const versionsAnnotation = 'florist.example/child-versions';
 
@@ -35,10 +38,17 @@ export async function listChildren(cluster: GoalCluster, name: string): Promise<
   return lists.flat().filter(({ metadata }) => metadata.labels?.[websiteLabel] === name);
 }
 
+export async function findDeployment(
+  cluster: GoalCluster,
+  name: string,
+): Promise<Stored<Deployment> | undefined> {
+  const deployments = await cluster.list('deployments');
+  return deployments.find(({ metadata }) => metadata.labels?.[websiteLabel] === name);
+}
+
 /** Lists a Website's ready Pods. */
 export async function listServers(cluster: GoalCluster, name: string): Promise<Stored<Pod>[]> {
-  const deployments = await cluster.list('deployments');
-  const child = deployments.find(({ metadata }) => metadata.labels?.[websiteLabel] === name);
+  const child = await findDeployment(cluster, name);
   return child ? listReadyPods(cluster, child.metadata.name) : [];
 }
 

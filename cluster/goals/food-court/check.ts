@@ -1,6 +1,6 @@
 import type { HorizontalPodAutoscaler, MetricSpec, Pod } from 'course/kit';
 import type { Call } from '#scene';
-import { joinSentences, t } from '../../../text/messages.ts';
+import { t } from '../../../text/messages.ts';
 import { cpuMsPerOrder, ordersPerSecond } from '../../runtime/shim/api-clients/cashier.ts';
 import { customersPerSecond } from '../../runtime/shim/api-clients/crowd.ts';
 import type { Decisions } from '../engine/decisions.ts';
@@ -37,15 +37,28 @@ export const check: StageRules['check'] = async (cluster) => {
       minCashiers,
       maxCashiers,
     });
-  const problem = (await checkPrograms(cluster)) ?? (await checkServed(cluster));
-  if (problem) return joinSentences([problem, checkMeasuring(autoscaler) ?? '']);
-  return (await checkTarget(cluster, autoscaler)) ?? checkMeasuring(autoscaler);
+  // Whatever can be computed comes first, so that nobody waits for a fix that can't work.
+  return (
+    (await checkPrograms(cluster)) ??
+    checkRequests(autoscaler) ??
+    (await checkTarget(cluster, autoscaler)) ??
+    checkMeasuring(autoscaler) ??
+    checkServed(cluster)
+  );
 };
+
+function checkRequests({ status }: HorizontalPodAutoscaler): string | undefined {
+  return status?.conditions?.some(({ message }) => message?.includes('missing request for cpu'))
+    ? t("The autoscaler can't compute a percentage, because a container has no CPU request.")
+    : undefined;
+}
 
 function checkMeasuring({ status }: HorizontalPodAutoscaler): string | undefined {
   const condition = status?.conditions?.find(({ type }) => type === 'ScalingActive');
   if (condition?.status === 'True') return undefined;
-  return t('The autoscaler has no metrics yet. New Pods take up to a minute to measure.');
+  return t(
+    'That target should work once the autoscaler has measured the Pods. If that takes over a minute, `kubectl -n food-court describe hpa` says why.',
+  );
 }
 
 /**
@@ -62,12 +75,11 @@ async function checkTarget(
     return t('The autoscaler must only use CPU, because no other metric follows the crowd.');
   const target = Math.min(...metrics.map((metric) => getTargetUsage(metric, pod)));
   if (fullUsage <= target * tolerance)
-    return t("The customers are being served, but the autoscaler wouldn't add cashiers by itself.");
+    return t("The autoscaler wouldn't add cashiers by itself, however long you wait.");
   if (Math.ceil(crowdUsage / 2 / target) >= maxCashiers)
-    return t(
-      'The customers are being served, but the autoscaler would keep all {maxCashiers} cashiers even for half the crowd.',
-      { maxCashiers },
-    );
+    return t('The autoscaler would keep all {maxCashiers} cashiers even for half the crowd.', {
+      maxCashiers,
+    });
   return undefined;
 }
 
@@ -86,15 +98,13 @@ export const decisions: Decisions<Call<[key: string]>> = {
     const isScaling = ({ resource }: Call['wrote'][number]) => resource === 'deployments';
     const call = calls.findLast(({ wrote }) => wrote.some(isScaling));
     if (!call) return [];
-    const { status } = (await cluster.get('horizontalpodautoscalers', 'cashiers')) ?? {};
-    const { verb, resource, key } = call.wrote.find(isScaling)!;
+    const count = (await cluster.get('deployments', 'cashiers'))?.spec?.replicas ?? 0;
     return [
       {
         asked: `sync(${JSON.stringify(call.args[0])})`,
-        answered: `${verb} ${resource} ${key}`,
+        answered: t('scales cashiers, which now has replicas: {count}', { count }),
         meaning: t(
-          "Your functions compared the cashiers' CPU usage with your target, and chose {count} replicas.",
-          { count: status?.desiredReplicas ?? 0 },
+          "Your functions choose the count from the cashiers' CPU usage, your target and the autoscaler's range.",
         ),
       },
     ];

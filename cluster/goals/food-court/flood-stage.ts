@@ -57,15 +57,12 @@ async function check(cluster: GoalCluster): Promise<string | undefined> {
   const { renewals, lists } = await findFlows(cluster, 'cashiers', spec);
   if (renewals.isExempt || lists.isExempt)
     return t("Some of the Pods' requests are exempt from flow control, so nothing limits them.");
-  const missing =
-    (await checkLasts(cluster, renewals.schema)) ??
-    (await checkLasts(cluster, lists.schema)) ??
-    (await checkServed(cluster)) ??
-    (await checkMenus(cluster));
-  if (missing || renewals.flow !== lists.flow) return missing;
-  return t(
-    'The customers are being served for now, but the next burst of lists would close the cashiers again.',
-  );
+  const reset =
+    (await checkLasts(cluster, renewals.schema)) ?? (await checkLasts(cluster, lists.schema));
+  if (reset) return reset;
+  if (renewals.flow === lists.flow)
+    return t('A burst of lists is enough to close the cashiers, however long you wait.');
+  return (await checkMenus(cluster)) ?? checkServed(cluster);
 }
 
 async function checkSidecar(cluster: GoalCluster): Promise<string | undefined> {

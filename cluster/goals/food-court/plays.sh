@@ -21,8 +21,8 @@ END
 # reaches: a lower target, and a FlowSchema for the Leases
 set_target 9
 # then passes
-# then says: of the last 100 customers
-route get,create,update leases leader-election
+# then says: enough to close the cashiers
+route get,create,update leases tenants
 
 # reaches: each shortcut is refused, and then a copy of the built-in FlowSchema
 kubectl patch hpa cashiers -p '{"spec": {"minReplicas": 5}}'
@@ -50,7 +50,9 @@ kubectl delete configmap menu-1
 # then says: has lost its data
 kubectl get configmap menu-2 -o yaml | sed s/menu-2/menu-1/ | kubectl create -f -
 
-# reaches: a lower request, and a flow of their own for the lists
+# reaches: no request, then a lower one, and a flow of their own for the lists
+kubectl patch deployment cashiers --type=json -p '[{"op": "remove", "path": "/spec/template/spec/containers/0/resources"}]'
+# then says: has no CPU request
 kubectl set resources deployment cashiers --requests=cpu=60m
 # then passes
 route list configmaps tenants

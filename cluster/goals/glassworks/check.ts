@@ -65,7 +65,7 @@ export const decisions: Decisions<ActionsCall> = {
         }),
         answered: `kill: [${killed.join(', ')}], start: [${start.join(', ')}], createSandbox: ${createSandbox}`,
         meaning: t(
-          "Your function found that one container's hash differed from the spec, and replaced only that one.",
+          "Your function compared each container's hash with the spec, to choose which ones to replace.",
         ),
       },
     ];

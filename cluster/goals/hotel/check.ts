@@ -62,21 +62,22 @@ export const decisions: Decisions<Call<[watchId: number], WatchResponse[]>> = {
   exercise: 'etcd/watch',
   listens: ['WatchHub.drain'],
   async summarize(calls, cluster) {
+    // These calls contain the answer, and the setup has already made some of them.
+    if (await check(cluster)) return [];
     const { unbilled } = await readGoalState<State>(cluster);
-    const replays = calls.map(({ args: [watchId], result }) => ({
-      watchId,
-      events: result
+    const replays = calls.map(({ result }) =>
+      result
         .flatMap(({ events }) => events)
         .filter(({ kv }) => kv.key.includes('/hotel/room-'))
-        .map(({ type, kv }) => `${kv.modRevision}: ${type} ${kv.key.split('/').at(-1)}`),
-    }));
-    const replay = replays.findLast(({ events }) =>
-      unbilled.every((room) => events.some((event) => event.endsWith(`DELETE ${room}`))),
+        .map(({ type, kv }) => `${type} ${kv.key.split('/').at(-1)}`),
+    );
+    const replay = replays.findLast((events) =>
+      unbilled.every((room) => events.includes(`DELETE ${room}`)),
     );
     return [
       replay && {
-        asked: `drain(watcher ${replay.watchId})`,
-        answered: replay.events.join(', '),
+        asked: t('drain(a watch of the rooms)'),
+        answered: replay.join(', '),
         meaning: t(
           'Your hub replayed these changes from the history, and the apiserver turned them into your events.',
         ),

@@ -19,5 +19,5 @@ export const nearMiss = resumeFrom(0);
 
 /** The calls that are shown after the solution, with their results. */
 export const expectedCalls: RegExp[] = [
-  /^drain\(watcher \d+\) → \d+: DELETE room-3\d\d, \d+: PUT room-2.*PUT room-5\d\d$/,
+  /^drain\(a watch of the rooms\) → DELETE room-3\d\d, PUT room-2.*PUT room-5\d\d$/,
 ];

@@ -2,6 +2,7 @@ import type { ContainerLog } from '#exercise/addons/log-collector';
 import type { PodPlan } from '#exercise/controllers/daemonset';
 import type { Call } from '#scene';
 import { t } from '../../../text/messages.ts';
+import { isReady } from '../../diagnosis/objects.ts';
 import type { Decisions } from '../engine/decisions.ts';
 import { primary, standby } from './nodes.ts';
 
@@ -17,9 +18,9 @@ export const collectorDecisions: Decisions<Call<[ContainerLog[]]>> = {
     const file = logs.findLast(({ path }) => path.includes(lastNightsPod))?.files.at(-1);
     if (!file) return [];
     const asked = `collect([${lastNightsPod}/crew/0.log])`;
-    const answered = t('sends the lines in its {size} bytes to the store', { size: file.size });
+    const answered = t('has {size} bytes of lines to send to the store', { size: file.size });
     const meaning = t(
-      "That file was deleted along with its Pod. The ship's position only survived because your `collect` had copied it.",
+      "That file was deleted along with its Pod, so the ship's position only survives in what your `collect` copied.",
     );
     return [{ asked, answered, meaning }];
   },
@@ -35,7 +36,7 @@ export const daemonSetDecisions: Decisions<Call<unknown, PodPlan>> = {
     const asked = `planPods([${primary}, ${standby}], …)`;
     const answered = `missing: [${call.result.missing.join(', ')}]`;
     const meaning = t(
-      "As long as node-2 had a taint that the radio didn't tolerate, your `judgeNode` said that no Pod should start there. After your fix, it counted as missing one.",
+      "Your `judgeNode` compares a node's taints with the radio's tolerations. Here, it counted node-2 as missing a Pod.",
     );
     return [{ asked, answered, meaning }];
   },
@@ -52,7 +53,7 @@ export const lifecycleDecisions: Decisions = {
     const node = primary;
     const answered = t('marks {node} Unknown, and taints it unreachable:NoExecute', { node });
     const meaning = t(
-      "Your `isSilent` found no heartbeat from {node} for over 50 seconds, so its `Ready` condition became `Unknown`. When your `TaintQueue` gave the node its turn, your `#updateEvictionTaints` added the taint, which started the Pod's countdown.",
+      "Your `isSilent` decided that {node} had gone too long without a heartbeat, so its `Ready` condition became `Unknown`. When your `TaintQueue` gave the node its turn, your `#updateEvictionTaints` added the taint, which starts a Pod's countdown.",
       { node },
     );
     return [tainting && { asked: 'monitor()', answered, meaning }];
@@ -63,7 +64,9 @@ export const heartbeatDecisions: Decisions = {
   exercise: 'kubelet/node-registration-heartbeat',
   listens: ['NodeHeartbeat.syncStatus'],
   about: primary,
-  async summarize(calls) {
+  async summarize(calls, cluster) {
+    const node = await cluster.get('nodes', primary);
+    if (!node || !isReady(node)) return [];
     if (!calls.some((call) => writesPrimary(call, 'updateStatus'))) return [];
     const answered = t('registers node-1, and reports it as Ready');
     const meaning = t(

@@ -6,7 +6,11 @@ import type { Decisions } from '../engine/decisions.ts';
 import type { StageRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { listBlockAddresses } from '../engine/network/block-addresses.ts';
-import { type DecideCall, summarizeDecision } from '../engine/network/policy-decisions.ts';
+import {
+  type DecideCall,
+  keepLatest,
+  summarizeDecision,
+} from '../engine/network/policy-decisions.ts';
 import { canReachDns, type HypotheticalPod } from '../engine/network/policy-queries.ts';
 import {
   describeEndpoint,
@@ -116,13 +120,13 @@ const decisions: Decisions<DecideCall> = {
     const cinema = 'checkout → cinema:8080/TCP';
     return [
       summarizeDecision(calls, dns, 'denied', t("No rule matched the checkout's DNS query.")),
+      summarizeDecision(keepLatest(calls), dns, 'allowed', t('Now the DNS query gets through.')),
       summarizeDecision(
-        calls,
-        dns,
-        'allowed',
-        t('After your change, the same query gets through.'),
+        keepLatest(calls),
+        cinema,
+        'denied',
+        t('The cinema is still out of reach.'),
       ),
-      summarizeDecision(calls, cinema, 'denied', t('The cinema is still out of reach.')),
     ];
   },
 };

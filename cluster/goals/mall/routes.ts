@@ -85,6 +85,8 @@ export const decisions: Decisions<RouteCall> = {
   about: JSON.stringify(cinemaStaff),
   async summarize(calls) {
     const { host, path } = cinemaStaff;
+    const latest = calls.at(-1);
+    const service = latest?.result?.service;
     const describe = (call: RouteCall | undefined, meaning: string): CallSummary | undefined =>
       call && {
         asked: `route(objects, ${host}${path})`,
@@ -97,8 +99,8 @@ export const decisions: Decisions<RouteCall> = {
         t("The cinema's exact host beat the wildcard, so its staff pages skipped the login."),
       ),
       describe(
-        calls.findLast(({ result }) => result),
-        t('After your change, the same request goes to the login.'),
+        service && service !== 'mall/cinema' ? latest : undefined,
+        t('Now the request goes to the Service `{service}`.', { service: service ?? '' }),
       ),
     ];
   },

@@ -43,7 +43,7 @@ export const sliceDecisions: Decisions<Call<[key: string]>> = {
         asked: `sync("${call.args[0]}")`,
         answered: t('updates the slice {name}', { name: call.wrote[0]!.key.split('/')[1]! }),
         meaning: t(
-          'This is how kube-proxy learned where to send orders. Your `conditionsOf` marked each old Pod as not ready as soon as it began to terminate, so it could finish its pots without getting new ones.',
+          'This is how kube-proxy learns where to send orders. Your `conditionsOf` decides when an old Pod stops being ready, so that it can finish its pots without getting new ones.',
         ),
       },
     ];
@@ -61,7 +61,7 @@ export const probeDecisions: Decisions<Call<[Container, ContainerStatus], Contai
         asked: `withProbeResults(${brokenImage}, …)`,
         answered: `{ started: ${call.result.started}, ready: false }`,
         meaning: t(
-          'The broken server was running, but your `ProbeWorker` never saw it succeed, so its container never became ready.',
+          "The broken server was running, but your `ProbeWorker` didn't report it as ready.",
         ),
       },
     ];
@@ -81,7 +81,7 @@ export const statusDecisions: Decisions<Call<[Pod], PodStatus>> = {
         asked: `nextStatus(Pod ${call.args[0].metadata?.name}, …)`,
         answered: 'phase: Running, Ready: False',
         meaning: t(
-          'Your `podReady` wrote the condition that both controllers read. It kept this Pod out of the Service, and it held the rollout back.',
+          "Your `podReady` wrote the condition that both controllers read. While it's `False`, it keeps this Pod out of the Service and holds the rollout back.",
         ),
       },
     ];

@@ -3,7 +3,11 @@ import { listServedPorts } from '../../runtime/images/served-ports.ts';
 import { checkRunning } from '../engine/check-deployment.ts';
 import type { Decisions } from '../engine/decisions.ts';
 import type { GoalRules } from '../engine/goal.ts';
-import { type DecideCall, summarizeDecision } from '../engine/network/policy-decisions.ts';
+import {
+  type DecideCall,
+  keepLatest,
+  summarizeDecision,
+} from '../engine/network/policy-decisions.ts';
 import { allowsAny, canReachDns, externalAddress } from '../engine/network/policy-queries.ts';
 import { canReachUrl } from '../engine/network/trace-request.ts';
 import { listReadyPods } from '../engine/workload-pods.ts';
@@ -46,13 +50,13 @@ export const decisions: Decisions<DecideCall> = {
         'denied',
         t('The sender was isolated, and no rule matched its DNS query.'),
       ),
+      summarizeDecision(keepLatest(calls), dns, 'allowed', t('Now the DNS query gets through.')),
       summarizeDecision(
-        calls,
-        dns,
-        'allowed',
-        t('After your change, the same query gets through.'),
+        keepLatest(calls),
+        newspaper,
+        'denied',
+        t('The newspaper is still out of reach.'),
       ),
-      summarizeDecision(calls, newspaper, 'denied', t('The newspaper is still out of reach.')),
     ];
   },
 };

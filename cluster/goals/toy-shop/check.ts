@@ -41,18 +41,20 @@ export const decisions: Decisions<Call<[Chart, JsonObject], JsonObject>> = {
       {
         asked: describeInputs('nodeSelector'),
         answered: formatValue(nodeSelector),
-        meaning: t('Your `chartValues` deleted the default that you set to `null`.'),
+        meaning: t(
+          'Your `chartValues` has to merge maps key by key, so only `null` deletes a default.',
+        ),
       },
       {
         asked: describeInputs('env'),
         answered: formatValue(env),
-        meaning: t('It replaced the whole list, so you had to repeat `CURRENCY`.'),
+        meaning: t('A list replaces the whole default, including `CURRENCY`.'),
       },
       isObject(values.global) && values.global.region
         ? {
             asked: describeInputs('global'),
             answered: `stock: ${formatValue(stock)}`,
-            meaning: t("It merged the chart's `global` over the subchart's."),
+            meaning: t("The chart's `global` takes precedence over the subchart's."),
           }
         : undefined,
     ];

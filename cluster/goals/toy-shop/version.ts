@@ -25,7 +25,7 @@ const decisions: Decisions<EnsureCall> = {
     summarizeImage(
       calls,
       `:2@${getToysDigest('1')}`,
-      t('Your `fullName` dropped the tag, so the node ran version 1 again.'),
+      t('Your `fullName` has to drop the tag, so this name still means version 1.'),
     ),
     summarizeImage(calls, ':2', t('Without a digest, your code asked what the tag points to.')),
     summarizeImage(
@@ -67,7 +67,7 @@ export async function checkVersion(cluster: GoalCluster): Promise<string | undef
 function checkPinned({ image = '' }: Container): string | undefined {
   if (image.endsWith(`@${getToysDigest('2')}`)) return undefined;
   return t('Version 2 is running, but tomorrow `{image}` could mean another build.', {
-    image: shortenDigest(image),
+    image: nameDigest(image),
   });
 }
 
@@ -80,13 +80,16 @@ function summarizeImage(
   const call = calls.find(({ args: [, { image }] }) => image.endsWith(imageEnd));
   return (
     call && {
-      asked: `ensureImage(${shortenDigest(call.args[1].image)})`,
-      answered: shortenDigest(`${call.result.outcome} ${call.result.digest}`),
+      asked: `ensureImage(${nameDigest(call.args[1].image)})`,
+      answered: nameDigest(`${call.result.outcome} ${call.result.digest}`),
       meaning,
     }
   );
 }
 
-function shortenDigest(text: string): string {
-  return text.replace(/(sha256:\w{8})\w+/, '$1…');
+function nameDigest(text: string): string {
+  return text.replace(/sha256:\w+/, (digest) => {
+    const version = (['1', '2'] as const).find((each) => getToysDigest(each) === digest);
+    return version ? t('<digest of version {version}>', { version }) : digest;
+  });
 }

@@ -11,6 +11,7 @@ import type { ResultRecord } from '../../../grader/verdict/record.ts';
 import { buildOutline } from '../../../learner/outline/build-outline.ts';
 import { getFullPath } from '../../../learner/outline/outline.ts';
 import { layerNames } from '../../import-rules.ts';
+import { createTempDir } from '../../support/create-temp-dir.ts';
 import { nightly } from '../../support/nightly.ts';
 import { listSolutions, parseRecord, recordPath } from './release-record.ts';
 import { unpackStoredData } from './stored-data.ts';
@@ -23,10 +24,10 @@ const released = [...parseRecord(readFileSync(recordPath, 'utf8'))].flatMap(([id
   hashes.map((hash) => [id, hash] as const),
 );
 
-function grade(exercise: Exercise, file: string): Promise<ResultRecord> {
+function grade(exercise: Exercise, file: string, root = exercise.answerKey): Promise<ResultRecord> {
   return grader.grade({
     exercise,
-    root: exercise.answerKey,
+    root,
     file,
     owner: 'author',
     wallClockFactor: 200,
@@ -74,6 +75,22 @@ it.each([
     (await grade(exercise, file)).tests.flatMap((test) => test.advice ?? []);
   expect(await adviceFor(solution)).toEqual(advice.map((text) => expect.stringContaining(text)));
   expect(await adviceFor(secretFiles.reference)).toEqual([]);
+});
+
+it("passes an operator that drops a Website's owner references, with advice", async () => {
+  const exercise = catalog.find(({ id }) => id === 'controllers/operator')!;
+  const root = createTempDir('course-operator-');
+  const reference = readFileSync(join(exercise.answerKey, secretFiles.reference), 'utf8');
+  const source = reference.replace(
+    'metadata, finalizers }',
+    'metadata, finalizers, ownerReferences: [] }',
+  );
+  writeFileSync(join(root, 'operator.ts'), source);
+  const { status, tests } = await grade(exercise, 'operator.ts', root);
+  expect(status).toBe('passed');
+  expect(tests.flatMap(({ advice }) => advice ?? [])).toEqual([
+    expect.stringContaining('owner references'),
+  ]);
 });
 
 // With each release, an author added a lesson, filled in the `author new` template, and ran `author

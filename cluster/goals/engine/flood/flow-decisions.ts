@@ -1,6 +1,6 @@
 import type { FlowDecision, FlowRequest, PodSpec } from 'course/kit';
 import type { Call, CallSummary } from '#scene';
-import { t } from '../../../../text/messages.ts';
+import { joinSentences, t } from '../../../../text/messages.ts';
 import type { Decisions } from '../decisions.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { type Flows, findFlows } from './flows.ts';
@@ -34,6 +34,28 @@ function describeOvertaking(
   const findStart = ({ args: [{ id }] }: Arrival): FlowCall | undefined =>
     calls.findLast(({ result }) => result.some((each) => each.id === id && each.do === 'start'));
   const arrivals = calls.filter((call): call is Arrival => call.name === 'FlowControl.arrive');
+  const isShared = renewals.flow === lists.flow;
+  // A call only names the request's flow, so a shared flow hides which requests are renewals.
+  const getName = (id: number): string => {
+    const flow = arrivals.find(({ args }) => args[0].id === id)?.args[0].flow;
+    if (isShared || (flow !== renewals.flow && flow !== lists.flow)) return t('a request');
+    return flow === lists.flow ? t('a list') : t('a Lease renewal');
+  };
+  const describeCall = ({ args: [request], result }: FlowCall, meaning: string): CallSummary => ({
+    asked:
+      typeof request === 'number'
+        ? `finish(${getName(request)})`
+        : `arrive(${getName(request.id)}, flow: ${request.flow})`,
+    answered: `[${result.map((each) => `${each.do}: ${getName(each.id)}`).join(', ')}]`,
+    meaning,
+  });
+  if (isShared) {
+    const latest = arrivals.findLast(({ args }) => args[0].flow === lists.flow);
+    const meaning = t(
+      "The lists and the Lease renewals both belong to this flow, so your code can't tell them apart.",
+    );
+    return [latest && describeCall(latest, meaning)];
+  }
   const renewal = arrivals.findLast(
     (call) => call.args[0].flow === renewals.flow && findStart(call),
   );
@@ -56,7 +78,14 @@ function describeOvertaking(
     flood,
     describeCall(
       renewal,
-      t('A Lease renewal from `{holder}` arrived later, in a different flow.', { holder }),
+      joinSentences([
+        t('A Lease renewal from `{holder}` arrived later, in a different flow.', { holder }),
+        renewals.level === 'leader-election'
+          ? t(
+              'On a real cluster, choose another level, because `leader-election` is meant for the built-in controllers.',
+            )
+          : '',
+      ]),
     ),
     start === renewal
       ? undefined
@@ -65,14 +94,4 @@ function describeOvertaking(
           t("Your code gave the renewal a free seat, because it was that flow's turn."),
         ),
   ];
-}
-
-function describeCall({ args: [request], result }: FlowCall, meaning: string): CallSummary {
-  const asked =
-    typeof request === 'number' ? `finish(${request})` : `arrive(${request.id}, ${request.flow})`;
-  return {
-    asked,
-    answered: `[${result.map((each) => `${each.do} ${each.id}`).join(', ')}]`,
-    meaning,
-  };
 }

@@ -29,6 +29,11 @@ export function summarizeDecision(
   return call && { asked, answered: JSON.stringify(call.result), meaning };
 }
 
+/** Keeps only the last call about each connection, for statements about the present. */
+export function keepLatest(calls: readonly DecideCall[]): DecideCall[] {
+  return [...new Map(calls.map((call) => [formatConnection(call.args[1]), call])).values()];
+}
+
 function formatConnection({ from, to, port, protocol }: Connection): string {
   const [caller, server] = [from, to].map(({ pod }) => pod?.metadata?.name?.split('-')[0]);
   return `${caller} → ${server}:${port}/${protocol}`;

@@ -33,9 +33,9 @@ it("averages CPU since the container's start at first, and later over a recent w
     const [pod] = server.pods('').items;
     return [pod!.window, pod!.containers[0]!.usage];
   };
+  expect(report(5, 5)).toEqual(['5s', { cpu: '1000000000n', memory: '5120Ki' }]);
   expect(report(10, 5)).toEqual(['10s', { cpu: '500000000n', memory: '5120Ki' }]);
-  expect(report(20, 5)).toEqual(['20s', { cpu: '250000000n', memory: '5120Ki' }]);
-  expect(report(40, 25)).toEqual(['20s', { cpu: '1000000000n', memory: '5120Ki' }]);
+  expect(report(30, 25)).toEqual(['20s', { cpu: '1000000000n', memory: '5120Ki' }]);
 });
 
 it('lists Pods by namespace once all their containers have been measured', () => {

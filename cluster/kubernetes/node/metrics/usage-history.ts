@@ -19,8 +19,11 @@ interface Sample extends Usage {
   readonly at: number;
 }
 
-/** The minimum window for CPU, because shorter ones are too noisy. */
-const minWindowMs = 15_000;
+/**
+ * The minimum window for CPU, because shorter ones are too noisy. It's below the sampling interval,
+ * so that a sample that comes a little early still starts a new window.
+ */
+const minWindowMs = 10_000;
 
 /** The most recent measurements of one container. */
 export class UsageHistory {

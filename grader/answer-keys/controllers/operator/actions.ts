@@ -89,6 +89,15 @@ export const addOtherFinalizer: Action = (world) => {
   merge(world, websites, site, { metadata: { finalizers: [...finalizers, otherFinalizer] } });
 };
 
+/** Gives `blog` an owner, of a kind that this cluster's garbage collector leaves alone. */
+export const addOwner: Action = (world) => {
+  const site = world.find(websites, blog);
+  if (!site) return;
+  world.addToLog(`A user makes a Shop the owner of ${titleOf(blog)}.`);
+  const owner = { apiVersion: 'shops.example/v1', kind: 'Shop', name: 'downtown', uid: 'shop-1' };
+  merge(world, websites, site, { metadata: { ownerReferences: [owner] } });
+};
+
 export const removeOtherFinalizer: Action = (world) => {
   const site = world.find(websites, blog);
   if (!site?.metadata.finalizers?.includes(otherFinalizer)) return;

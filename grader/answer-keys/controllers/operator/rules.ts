@@ -302,6 +302,8 @@ function* checkChange(world: World, before: Stored, after: Stored | undefined): 
     yield { rule: 9, text: `The operator deleted ${subject}, which only a user may do.` };
   if (site && !deepEqual(old.spec, site.spec))
     yield { rule: 9, text: `The operator overwrote the spec of ${subject}.` };
+  if (site && !deepEqual(old.metadata.ownerReferences ?? [], site.metadata.ownerReferences ?? []))
+    yield { rule: 9, text: `The operator changed the owner references of ${subject}.` };
   if (!site || deepEqual(getReadyCondition(old), getReadyCondition(site))) return;
   if (!world.fault) yield* checkTransitionTime(world, old, site);
   if (!world.wasFaultInjected) yield* checkPrematureReady(world, site);

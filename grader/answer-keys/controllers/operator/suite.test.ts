@@ -14,6 +14,7 @@ import { advise } from '#suite';
 import {
   type Action,
   addOtherFinalizer,
+  addOwner,
   addUserKey,
   atWrite,
   blog,
@@ -177,6 +178,11 @@ describe('Objects owned by others', () => {
     ]);
     checkScenario([create(), addOtherFinalizer, remove(), removeOtherFinalizer]);
     checkScenario([stop, create(), addOtherFinalizer, remove(), start, removeOtherFinalizer]);
+    // Earlier releases didn't test owner references, so dropping them passes with advice.
+    if (!passesAllRules([stop, create(), addOwner, start, newSpec, remove()]))
+      advise(
+        "Your operator changes a Website's owner references, so the Website wouldn't be deleted along with its owner. Keep the rest of its metadata when you add or remove a finalizer (rule 9).",
+      );
   });
 
   it("handles someone else's object with the same name as a Website", () => {
