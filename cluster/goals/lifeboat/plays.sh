@@ -1,5 +1,5 @@
 rescue() {
-  position=$(course cluster logs --grep position --tail 1 | sed 's/.* //')
+  position=$(course cluster logs -n lifeboat --grep position --tail 1 | sed 's/.* //')
   kubectl create configmap rescue --from-literal=position="$position"
 }
 set_tolerations() {
