@@ -22,7 +22,7 @@ it.each<[string, Partial<UploadRecord>, boolean]>([
     imported: new Set([helper[0]]),
   };
   const learner = {
-    person: { id: 'ada' },
+    person: { id: 'ada', group: '' },
     attempts: [{ contents, evidence: {} }],
   } as unknown as LearnerSubmissions;
   const learners = [
