@@ -1,6 +1,6 @@
 import type { DeviceClass, DeviceConfiguration, ResourceStrategy } from 'course/kit';
 import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
-import { fields } from '../pods/rules.ts';
+import { fields } from '../fields/rules.ts';
 import { listOf, opaque } from './device-fields.ts';
 import { deviceSelectors } from './validate-selectors.ts';
 

@@ -2,6 +2,7 @@
 // Upstream: kubernetes pkg/apis/resource/validation/validation.go.
 import { type DeviceConfiguration, type FieldError, isObject } from 'course/kit';
 import { requiredValue, validateString } from '#apimachinery';
+import { fields, type Rule, required } from '../fields/rules.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import {
   duplicateIf,
@@ -10,7 +11,6 @@ import {
   validateMaxItems,
   validateMaxLength,
 } from '../fields/validators.ts';
-import { fields, type Rule, required } from '../pods/rules.ts';
 import { validateDriverName } from '../storage/volume-fields.ts';
 
 /** The limit for most lists, such as requests, selectors and results. */

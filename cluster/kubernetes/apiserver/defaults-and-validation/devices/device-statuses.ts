@@ -2,10 +2,10 @@
 // Upstream: kubernetes pkg/apis/resource/validation/validation.go, validateDeviceStatus.
 import type { Condition, DeviceId, FieldError, ResourceClaimObject } from 'course/kit';
 import { validateEnum } from '#apimachinery';
+import { fields, required, validString } from '../fields/rules.ts';
 import { dnsLabel, qualifiedName } from '../fields/text-formats.ts';
 import { invalidIf, validateEach } from '../fields/validators.ts';
 import { interfaceAddress } from '../network/canonical-addresses.ts';
-import { fields, required, validString } from '../pods/rules.ts';
 import { validateDriverName } from '../storage/volume-fields.ts';
 import {
   embeddedJson,

@@ -11,9 +11,9 @@ import {
 import { validateString } from '#apimachinery';
 import { semverPattern } from '../../cel/semver-pattern.ts';
 import { asGoValue } from '../fields/go-struct.ts';
+import { fields, optionalString, type Rule } from '../fields/rules.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
 import { invalidIf, requiredIf, validateImmutableField } from '../fields/validators.ts';
-import { fields, optionalString, type Rule } from '../pods/rules.ts';
 import { validateNodeSelector } from '../pods/validate-affinity.ts';
 import { validateDriverName } from '../storage/volume-fields.ts';
 import {

@@ -9,8 +9,6 @@ import type {
 } from 'course/kit';
 import { requiredValue, validateString } from '#apimachinery';
 import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
-import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../fields/text-formats.ts';
-import { invalidIf, requiredIf } from '../fields/validators.ts';
 import {
   enumOf,
   fields,
@@ -19,7 +17,9 @@ import {
   type Rules,
   required,
   validString,
-} from '../pods/rules.ts';
+} from '../fields/rules.ts';
+import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../fields/text-formats.ts';
+import { invalidIf, requiredIf } from '../fields/validators.ts';
 import type { RequestWithAlphaFields } from './default-claim.ts';
 import { attributeName, listOf, maxEntries, opaque, positive, setOf } from './device-fields.ts';
 import { deviceSelectors } from './validate-selectors.ts';

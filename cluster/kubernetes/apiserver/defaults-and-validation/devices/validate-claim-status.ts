@@ -6,8 +6,8 @@ import type {
   ResourceClaimObject,
 } from 'course/kit';
 import { validateImmutableStruct } from '../fields/go-struct.ts';
+import { enumOf, fields, type Rule, required } from '../fields/rules.ts';
 import { forbiddenIf } from '../fields/validators.ts';
-import { enumOf, fields, type Rule, required } from '../pods/rules.ts';
 import { validateNodeSelector } from '../pods/validate-affinity.ts';
 import { listOf, maxEntries, opaque, setOf } from './device-fields.ts';
 import { type ClaimStatus, deviceIdRules, validateDeviceStatuses } from './device-statuses.ts';

@@ -2,8 +2,8 @@ import type { DeviceSelector, FieldError } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import type { ExpressionCompiler } from '../../admission/cel/expression-compiler.ts';
 import { maxSelectorCost } from '../../cel/device-evaluator.ts';
+import { fields, type Rule, required } from '../fields/rules.ts';
 import { forbiddenIf } from '../fields/validators.ts';
-import { fields, type Rule, required } from '../pods/rules.ts';
 import { listOf, maxBytes, maxEmbeddedBytes } from './device-fields.ts';
 
 /** Creates the rule for the selectors of a DeviceClass or a request. */

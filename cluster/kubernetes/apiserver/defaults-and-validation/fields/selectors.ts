@@ -1,7 +1,7 @@
 import type { FieldError, LabelSelector, LabelSelectorRequirement } from 'course/kit';
 import { invalidValue, validateString } from '#apimachinery';
-import type { Rule } from '../pods/rules.ts';
 import { validateLabels } from './metadata.ts';
+import type { Rule } from './rules.ts';
 import { labelValue, qualifiedName } from './text-formats.ts';
 import { forbiddenIf, requiredIf } from './validators.ts';
 

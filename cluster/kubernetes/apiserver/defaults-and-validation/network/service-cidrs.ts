@@ -3,9 +3,9 @@
 import type { FieldError, IPAddress, ResourceStrategy, ServiceCIDR } from 'course/kit';
 import { invalidValue, requiredValue } from '#apimachinery';
 import { validateImmutableStruct } from '../fields/go-struct.ts';
+import { fields, optionalString, required, validString } from '../fields/rules.ts';
 import { dnsSubdomain, pathSegment } from '../fields/text-formats.ts';
 import { invalidIf, validateEach, validateImmutableField } from '../fields/validators.ts';
-import { fields, optionalString, required, validString } from '../pods/rules.ts';
 import { canonicalCidr } from './canonical-addresses.ts';
 import { parseNetwork } from './ip-addresses.ts';
 

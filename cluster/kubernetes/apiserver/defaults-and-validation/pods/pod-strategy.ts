@@ -9,12 +9,12 @@ import {
 } from 'course/kit';
 import { podGracePeriod } from '#kubernetes-logic';
 import type { ClusterParts } from '../../../parts.ts';
+import { each, fields } from '../fields/rules.ts';
 import { forbiddenIf } from '../fields/validators.ts';
 import { applyRuntimeClass } from './apply-runtime-class.ts';
 import { defaultSpecOfPod } from './default-pod-spec.ts';
 import { deriveSpecFromMetadata } from './prepare-pod.ts';
 import { resolvePriority } from './priority.ts';
-import { each, fields } from './rules.ts';
 import {
   validateAppArmorMatch,
   validatePodAnnotationUpdate,

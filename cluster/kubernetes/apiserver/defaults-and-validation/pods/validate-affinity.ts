@@ -19,6 +19,15 @@ import type {
 } from 'course/kit';
 import { invalidValue, validateEnum, validateString } from '#apimachinery';
 import {
+  between,
+  each,
+  enumOf,
+  fields,
+  optionalString,
+  type Rule,
+  required,
+} from '../fields/rules.ts';
+import {
   setOperators,
   validateLabelSelector,
   validateOperator,
@@ -32,7 +41,6 @@ import {
   requiredIf,
   validateEach,
 } from '../fields/validators.ts';
-import { between, each, enumOf, fields, optionalString, type Rule, required } from './rules.ts';
 
 const duplicateKeyMessage = 'exists in both matchLabelKeys and labelSelector';
 const oneValue: Rule<number> = (path, count) =>

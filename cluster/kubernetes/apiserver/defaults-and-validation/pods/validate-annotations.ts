@@ -12,8 +12,8 @@ import type {
 } from 'course/kit';
 import { forbiddenValue } from '#apimachinery';
 import { validateLocalDescendingPath } from '#kubernetes-logic';
+import { maxInt32 } from '../fields/rules.ts';
 import { forbiddenIf, invalidIf } from '../fields/validators.ts';
-import { maxInt32 } from './rules.ts';
 
 /**
  * The prefix of the legacy annotation that sets a container's AppArmor profile. The container name

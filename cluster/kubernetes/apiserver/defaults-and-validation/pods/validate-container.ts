@@ -7,8 +7,6 @@
 import type { Container, ContainerPort, EphemeralContainer, FieldError, PodSpec } from 'course/kit';
 import { missingReference } from '#apimachinery';
 import { protocols, validatePortNumber } from '../fields/ports.ts';
-import { dnsLabel, portName } from '../fields/text-formats.ts';
-import { duplicateIf, forbiddenIf, invalidIf, validateEach } from '../fields/validators.ts';
 import {
   between,
   each,
@@ -17,7 +15,9 @@ import {
   forbiddenFields,
   optionalString,
   required,
-} from './rules.ts';
+} from '../fields/rules.ts';
+import { dnsLabel, portName } from '../fields/text-formats.ts';
+import { duplicateIf, forbiddenIf, invalidIf, validateEach } from '../fields/validators.ts';
 import { validateEnv, validateEnvFrom } from './validate-environment.ts';
 import {
   type KnownVolumes,

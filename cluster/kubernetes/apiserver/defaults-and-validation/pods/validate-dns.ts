@@ -4,10 +4,10 @@
 
 import type { FieldError, HostAlias, PodDNSConfig, PodSpec } from 'course/kit';
 import { requiredValue } from '#apimachinery';
+import { each, fields, validString } from '../fields/rules.ts';
 import { dnsSubdomain, searchDomain } from '../fields/text-formats.ts';
 import { invalidIf, requiredIf, validateEach } from '../fields/validators.ts';
 import { ipAddress } from '../network/ip-addresses.ts';
-import { each, fields, validString } from './rules.ts';
 
 const dnsConfigRules = fields<PodDNSConfig>({
   nameservers: (path, servers = []) => [

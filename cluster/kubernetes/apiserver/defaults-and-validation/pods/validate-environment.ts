@@ -9,9 +9,9 @@ import type {
   FieldError,
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
+import { each, fields, optionalString, required, validString } from '../fields/rules.ts';
 import { dataKey, dnsSubdomain, type TextFormat, variableName } from '../fields/text-formats.ts';
 import { invalidIf, validateEach } from '../fields/validators.ts';
-import { each, fields, optionalString, required, validString } from './rules.ts';
 import { validateFieldRef, validateResourceFieldRef } from './validate-downward-api.ts';
 
 const multipleSourcesMessage = 'may not have more than one field specified at a time';

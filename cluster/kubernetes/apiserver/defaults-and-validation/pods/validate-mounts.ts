@@ -5,8 +5,8 @@
 import type { Container, FieldError, Volume, VolumeDevice, VolumeMount } from 'course/kit';
 import { missingReference, validateEnum } from '#apimachinery';
 import { validateLocalDescendingPath } from '#kubernetes-logic';
+import { each } from '../fields/rules.ts';
 import { forbiddenIf, invalidIf, requiredIf } from '../fields/validators.ts';
-import { each } from './rules.ts';
 
 /**
  * The volumes that can be mounted, by name. Undefined if more will be added later, so names can't

@@ -2,7 +2,7 @@
 // Upstream: kubernetes pkg/apis/core/validation/validation.go, validateOS, validateLinux and
 // validateWindows.
 import type { Container, FieldError, PodSpec } from 'course/kit';
-import { each, enumOf, fields, forbiddenFields, type Rule, required } from './rules.ts';
+import { each, enumOf, fields, forbiddenFields, type Rule, required } from '../fields/rules.ts';
 
 interface OsRestrictions {
   /**

@@ -7,9 +7,6 @@ import type {
   PodSpec,
 } from 'course/kit';
 import { validateLabels } from '../fields/metadata.ts';
-import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
-import { duplicateIf, invalidIf } from '../fields/validators.ts';
-import { validatePodLevelResources } from './pod-level-resources.ts';
 import {
   between,
   each,
@@ -19,7 +16,10 @@ import {
   optionalString,
   required,
   validString,
-} from './rules.ts';
+} from '../fields/rules.ts';
+import { dnsLabel, dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
+import { duplicateIf, invalidIf } from '../fields/validators.ts';
+import { validatePodLevelResources } from './pod-level-resources.ts';
 import { validateAffinity, validateTopologySpreadConstraints } from './validate-affinity.ts';
 import { validateContainers } from './validate-container.ts';
 import { validateHostAliases, validatePodDnsConfig } from './validate-dns.ts';

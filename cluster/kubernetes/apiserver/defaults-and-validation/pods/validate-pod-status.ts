@@ -2,10 +2,10 @@
 
 import type { ContainerStatus, FieldError, Pod, PodCondition, PodStatus } from 'course/kit';
 import { immutableFieldMessage } from '#apimachinery';
+import { between, each, fields, optionalString, validString } from '../fields/rules.ts';
 import { dnsSubdomain, qualifiedName } from '../fields/text-formats.ts';
 import { forbiddenIf, invalidIf, validateEach } from '../fields/validators.ts';
 import { familyOf, ipAddress } from '../network/ip-addresses.ts';
-import { between, each, fields, optionalString, validString } from './rules.ts';
 import { validateClaimStatuses } from './validate-resource-claims.ts';
 import { userOrGroupId } from './validate-security.ts';
 

@@ -15,8 +15,8 @@ import {
 } from 'course/kit';
 import { forbiddenValue, invalidValue } from '#apimachinery';
 import { asGoValue } from '../fields/go-struct.ts';
+import { between, each, maxInt32 } from '../fields/rules.ts';
 import { forbiddenIf, invalidIf, requiredIf, validateEach } from '../fields/validators.ts';
-import { between, each, maxInt32 } from './rules.ts';
 import { validateImageWhitespace } from './validate-container.ts';
 import { validateTolerations } from './validate-tolerations.ts';
 

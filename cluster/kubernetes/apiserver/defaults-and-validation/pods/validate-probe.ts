@@ -12,9 +12,9 @@ import type {
 } from 'course/kit';
 import { validateNonNegative, validateString } from '#apimachinery';
 import { validatePortNumberOrName } from '../fields/ports.ts';
+import { between, enumOf, fields, oneOf, type Rule, required } from '../fields/rules.ts';
 import type { TextFormat } from '../fields/text-formats.ts';
 import { invalidIf } from '../fields/validators.ts';
-import { between, enumOf, fields, oneOf, type Rule, required } from './rules.ts';
 
 const headerName: TextFormat = (name) =>
   /^[-A-Za-z0-9]+$/.test(name)

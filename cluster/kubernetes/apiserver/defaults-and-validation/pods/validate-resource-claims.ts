@@ -10,9 +10,9 @@ import type {
 } from 'course/kit';
 import { duplicateValue, missingReference, requiredValue } from '#apimachinery';
 import { asGoValue } from '../fields/go-struct.ts';
+import { each, optionalString, required } from '../fields/rules.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
 import { duplicateIf, errorIf, invalidIf } from '../fields/validators.ts';
-import { each, optionalString, required } from './rules.ts';
 
 const sourceFields = ['resourceClaimName', 'resourceClaimTemplateName'] as const;
 

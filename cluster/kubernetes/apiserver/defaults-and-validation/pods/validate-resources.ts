@@ -10,10 +10,10 @@ import {
   type ResourceRequirements,
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
+import { enumOf, type Rule, required } from '../fields/rules.ts';
 import { qualifiedName } from '../fields/text-formats.ts';
 import { duplicateIf, forbiddenIf, invalidIf, requiredIf } from '../fields/validators.ts';
 import { validateContainerResourceName } from '../resource-names.ts';
-import { enumOf, type Rule, required } from './rules.ts';
 
 export const isHugePages = (name: string): boolean => name.startsWith('hugepages-');
 const isNative = (name: string): boolean => !name.includes('/') || name.includes('kubernetes.io/');

@@ -15,9 +15,17 @@ import type {
 import { invalidValue, requiredValue } from '#apimachinery';
 import { validateLocalDescendingPath } from '#kubernetes-logic';
 import { asGoStruct } from '../fields/go-struct.ts';
+import {
+  between,
+  each,
+  enumOf,
+  fields,
+  maxInt32,
+  optionalString,
+  required,
+} from '../fields/rules.ts';
 import type { TextFormat } from '../fields/text-formats.ts';
 import { duplicateIf, forbiddenIf, invalidIf, requiredIf } from '../fields/validators.ts';
-import { between, each, enumOf, fields, maxInt32, optionalString, required } from './rules.ts';
 import { listContainersWithPaths } from './validate-annotations.ts';
 
 export const userOrGroupId = between(0, maxInt32);

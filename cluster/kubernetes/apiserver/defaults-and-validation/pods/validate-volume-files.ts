@@ -16,13 +16,13 @@ import type {
 } from 'course/kit';
 import { requiredValue } from '#apimachinery';
 import { validateLocalNonReservedPath } from '#kubernetes-logic';
+import { between, each, fields, required } from '../fields/rules.ts';
 import {
   forbiddenIf,
   invalidIf,
   validateEach,
   validateTokenLifetime,
 } from '../fields/validators.ts';
-import { between, each, fields, required } from './rules.ts';
 import { validateFieldRef, validateResourceFieldRef } from './validate-downward-api.ts';
 
 const mode = between(0, 0o777, 'must be a number between 0 and 0777 (octal), both inclusive');

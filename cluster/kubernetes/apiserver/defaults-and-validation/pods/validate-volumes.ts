@@ -7,11 +7,19 @@ import { compareQuantities, type FieldError, type Volume } from 'course/kit';
 import { validateLocalDescendingPath, validatePathNoBacksteps } from '#kubernetes-logic';
 import { enums } from '../../../objects/openapi/enums.ts';
 import { validateClaimTemplateMetadata } from '../fields/metadata.ts';
+import {
+  between,
+  enumOf,
+  fields,
+  oneOf,
+  optionalString,
+  type Rule,
+  required,
+} from '../fields/rules.ts';
 import { dnsLabel, dnsSubdomain } from '../fields/text-formats.ts';
 import { duplicateIf, forbiddenIf, invalidIf } from '../fields/validators.ts';
 import { validateClaimSpec } from '../storage/claims.ts';
 import { validateDriverName } from '../storage/volume-fields.ts';
-import { between, enumOf, fields, oneOf, optionalString, type Rule, required } from './rules.ts';
 import {
   validateConfigMapVolume,
   validateDownwardApiVolume,

@@ -1,10 +1,10 @@
-// Combinators for writing Pod validation as tables of rules. Errors are reported in table order,
-// which matches upstream's.
+// Combinators for writing validation as tables of rules. Errors are reported in table order, which
+// matches upstream's.
 
 import type { FieldError } from 'course/kit';
 import { requiredValue, validateEnum, validateString } from '#apimachinery';
-import type { TextFormat } from '../fields/text-formats.ts';
-import { forbiddenIf, invalidIf } from '../fields/validators.ts';
+import type { TextFormat } from './text-formats.ts';
+import { forbiddenIf, invalidIf } from './validators.ts';
 
 /** Validates the value at a field path. */
 export type Rule<Value> = (path: string, value: Value) => FieldError[];
