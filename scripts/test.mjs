@@ -3,12 +3,13 @@
 // `test:changed` stops at the first one, because someone is waiting to fix it.
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import { findClusterParts } from './find-cluster-parts.mjs';
 import { findUsers } from './select-tests/find-users.mjs';
 import { narrowSelection, selectTests } from './select-tests/select-tests.mjs';
+import { summarizeReport } from './summarize-report.mjs';
 
 const { values, positionals: filters } = parseArgs({
   options: {
@@ -100,11 +101,19 @@ if (!hasFailed())
 rmSync(folder, { recursive: true, force: true });
 const passed = results.reduce((sum, each) => sum + each.passed, 0);
 const failures = results.flatMap((each) => each.failures);
-printSlowestFiles(results.flatMap((each) => each.durations ?? []));
+const files = results.flatMap((each) => each.files);
+const skipped = files.reduce((sum, each) => sum + each.skipped, 0);
+printSlowestFiles(files);
 if (omissions.length > 0)
   console.log(`\nLeft out: ${omissions.join(', ')}.\nThe pull request runs them, or add --wide.`);
-console.log(['', ...failures.map((failure) => `Failed: ${failure}`)].join('\n'));
-console.log(`${passed} passed, ${failures.length} failed`);
+console.log('');
+for (const each of files) {
+  if (each.skipped > 0) console.log(`Skipped: ${each.skipped} in ${each.file}`);
+}
+for (const failure of failures) console.log(`Failed: ${failure}`);
+console.log(
+  `${passed} passed, ${failures.length} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`,
+);
 process.exitCode = failures.length > 0 ? 1 : 0;
 
 /**
@@ -196,10 +205,7 @@ async function runSteps(isSelected) {
   }
 }
 
-/**
- * Runs a step, and returns the number of passed tests, a line per failure and each file's duration.
- * A step without a report counts as one test.
- */
+/** Runs a step, and summarizes its report. A step without a report counts as one test. */
 async function runStep(name, [program, ...args]) {
   // A step shows its output only if it fails, unless it takes too long to stay silent.
   const isQuiet = isFirstTier || !name.endsWith(' tests');
@@ -220,32 +226,15 @@ async function runStep(name, [program, ...args]) {
     // Vitest finishes its step, because a signal would leave its tests' clusters running.
     ...(program !== 'vitest' && { cancelSignal: stop.signal }),
   });
-  if (isCanceled) return { passed: 0, failures: [] };
+  if (isCanceled) return { passed: 0, failures: [], files: [] };
   const shown = failed ? [all, shortMessage] : new Set(all.match(/SKIPPED: .*/g));
   for (const text of shown) console.log(text);
   console.log(`== ${name}: ${failed ? 'FAILED' : 'ok'} after ${(durationMs / 1000).toFixed(1)} s`);
-  const { numPassedTests, testResults } = existsSync(report)
-    ? JSON.parse(readFileSync(report, 'utf8'))
-    : { numPassedTests: failed ? 0 : 1, testResults: [] };
-  const failures = testResults.flatMap(listFailuresOfFile);
-  if (failed && failures.length === 0) failures.push(`the step "${name}"`);
-  const durations = testResults.map(({ name, startTime, endTime }) => ({
-    file: relative('.', name),
-    seconds: (endTime - startTime) / 1000,
-  }));
-  return { passed: numPassedTests, failures, durations };
-}
-
-/**
- * A file that fails outside its tests, in an import or a hook for example, counts as one failure.
- */
-function listFailuresOfFile({ name, status, message, assertionResults }) {
-  const describe = (title, error = '') =>
-    `${relative('.', name)} > ${title}: ${error.split('\n')[0]}`;
-  const failures = assertionResults
-    .filter((test) => test.status === 'failed')
-    .map((test) => describe(test.fullName, test.failureMessages[0]));
-  return status === 'failed' && failures.length === 0 ? [describe('the file', message)] : failures;
+  const summary = existsSync(report)
+    ? summarizeReport(JSON.parse(readFileSync(report, 'utf8')), args)
+    : { passed: failed ? 0 : 1, failures: [], files: [] };
+  if (failed && summary.failures.length === 0) summary.failures.push(`the step "${name}"`);
+  return summary;
 }
 
 function listExercisesOfShard() {

@@ -92,11 +92,8 @@ describe.each(repairs)('goal $name', (goal) => {
     await expectTranslatedProblem();
   });
 
-  it.skipIf(goal.throwaway)(
-    "isn't reached by scaling down or deleting its workloads",
-    tier,
-    expectWorkloadsNeeded,
-  );
+  if (!goal.throwaway)
+    it("isn't reached by scaling down or deleting its workloads", tier, expectWorkloadsNeeded);
 
   it('is reached by its solution after a new setup, which discards any earlier attempt', async () => {
     harness.backgroundTask = async () => {};
@@ -110,13 +107,11 @@ describe.each(repairs)('goal $name', (goal) => {
     expect(goal.hasWorkloads).toBe((await Promise.all(workloads)).flat().length > 0);
   });
 
-  it.skipIf(goal.throwaway)(
-    'still requires its workloads after the repair',
-    tier,
-    expectWorkloadsNeeded,
-  );
+  if (goal.throwaway) return;
 
-  it.skipIf(goal.throwaway)('leaves nothing behind when it is cleared', tier, async () => {
+  it('still requires its workloads after the repair', tier, expectWorkloadsNeeded);
+
+  it('leaves nothing behind when it is cleared', tier, async () => {
     harness.backgroundTask = async () => {};
     await clearGoals(harness);
     await harness.advanceSeconds(1);

@@ -93,11 +93,18 @@ for (const { title, exercises, seed, tier } of runs)
       console.log(`The workspace is in ${workspace.root}.`);
     });
 
-    it.runIf(exercises === sample)('uses every rewrite', () => {
-      const used = variants.flatMap(({ rewrites }) => rewrites);
-      const names = Object.keys({ ...styles, ...layouts, ...formats, ...mistakes, ...limitations });
-      expect(names.filter((name) => !used.includes(name))).toEqual([]);
-    });
+    if (exercises === sample)
+      it('uses every rewrite', () => {
+        const used = variants.flatMap(({ rewrites }) => rewrites);
+        const names = Object.keys({
+          ...styles,
+          ...layouts,
+          ...formats,
+          ...mistakes,
+          ...limitations,
+        });
+        expect(names.filter((name) => !used.includes(name))).toEqual([]);
+      });
 
     it('the terminal passes the correct variants, and only those', () => {
       for (const variant of variants) {
