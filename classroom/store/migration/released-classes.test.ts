@@ -25,6 +25,7 @@ const releases = [
   '0.9.0',
   '0.10.0',
   '0.11.0',
+  '0.12.0',
 ];
 const regrade = 'grade in --roster roster.csv --assignment week.json --sandbox auto --out week';
 

@@ -49,6 +49,7 @@ describe.each([
   '0.9.0',
   '0.10.0',
   '0.11.0',
+  '0.12.0',
 ])('from %s,', (release) => {
   const options = nightlyUnless(release === '0.10.0');
 
@@ -75,7 +76,7 @@ describe.each([
   });
 });
 
-describe.each(['bee4f7cd', 'ba41c135', '0.9.0', '0.10.0', '0.11.0'])(
+describe.each(['bee4f7cd', 'ba41c135', '0.9.0', '0.10.0', '0.11.0', '0.12.0'])(
   'without the .course/ of %s,',
   (release) => {
     it('the data directory has the progress and the code', nightly, async () => {
@@ -115,6 +116,16 @@ it('keeps the checkpoints of ba41c135', () => {
   expect(restoreWorkspace('ba41c135').readExercises()).toMatchObject({
     'scheduler/node-resources-fit': { checkpoint: 'finished' },
     'controllers/replicaset': { checkpoint: 'skipped' },
+  });
+});
+
+it('remembers that a learner of 0.12.0 left the core path, and when they last visited', () => {
+  const workspace = restoreWorkspace('0.12.0').open();
+  stored.copy('progress/0.12.0.json', join(workspace.dir, '.course/progress.json'));
+  expect(openProgress(workspace).read()).toMatchObject({
+    leftCorePath: true,
+    visitedAt: 1799137564953,
+    lessons: { 'course/typescript': { keepsPath: true } },
   });
 });
 
