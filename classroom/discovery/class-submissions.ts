@@ -65,7 +65,8 @@ export interface KnownUploads extends LearnerHistory {
   readonly group?: string | undefined;
   /** Whether any of the class's rosters has listed them. */
   readonly isListed?: boolean;
-  readonly chosen?: UploadRecord | undefined;
+  /** The number of that upload. */
+  readonly chosen?: number | null | undefined;
 }
 
 /** A student with all of their attempts, oldest first. */

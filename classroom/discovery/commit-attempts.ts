@@ -106,7 +106,7 @@ function restoreCommits(
   const isNeeded = (one: UploadRecord): boolean =>
     origin === 'kept'
       ? one.origin === 'commit' && one.path === path
-      : one === chosen && contents.commits.size > 0 && relation !== 'replacement';
+      : one.number === chosen && contents.commits.size > 0 && relation !== 'replacement';
   return uploads
     .filter((one) => one.name === name && one.evidence.found?.commit && isNeeded(one))
     .map((one) => restoreUpload({ ...one, origin: 'commit' }, history.trees, catalog));

@@ -55,7 +55,7 @@ export async function loadUploadHistory(
   const learners = (await data.facts.get('uploads')).map((one) => ({
     ...one,
     group: groups.get(one.id),
-    chosen: one.uploads.find(({ number }) => number === choices.get(one.id)?.value),
+    chosen: choices.get(one.id)?.value,
   }));
   const additionLog = await data.adjustments.list('additions');
   const additions = listActiveAdditions(additionLog);
