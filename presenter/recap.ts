@@ -3,15 +3,14 @@ import {
   type CheckpointQuestion,
   findMilestoneOf,
   formatStepTitle,
-  getDoneAt,
   isDone,
   isExercise,
   isMilestoneReached,
   itemsOf,
+  listDone,
   type Milestone,
   nextStep,
   type Outline,
-  type OutlineItem,
   type PathStep,
   type Progress,
   pickQuestions,
@@ -31,7 +30,9 @@ export const recapWords = {
 
 /** Returns whether the learner has done something, but nothing in the week before `now`. */
 export function isBackFromBreak(outline: Outline, progress: Progress, now: number): boolean {
-  return listFinished(outline, progress).length > 0 && now - getActiveAt(progress) >= longBreakMs;
+  return (
+    listDone(itemsOf(outline), progress).length > 0 && now - getActiveAt(progress) >= longBreakMs
+  );
 }
 
 /** `visitedAt` isn't enough: earlier versions, other computers and plain commands don't set it. */
@@ -48,14 +49,6 @@ function getActiveAt({ visitedAt, changedAt, lessons, exercises, goals }: Progre
   return Math.max(...times.map((time) => time ?? 0));
 }
 
-/** Lists the items that are done, in the order in which the learner finished them. */
-function listFinished(outline: Outline, progress: Progress): OutlineItem[] {
-  const doneAt = (item: OutlineItem): number => getDoneAt(item, progress) ?? 0;
-  return itemsOf(outline)
-    .filter((item) => isDone(item, progress))
-    .sort((a, b) => doneAt(a) - doneAt(b));
-}
-
 /** Says what the learner has built, where they stopped and what's next, in a line each. */
 export function formatRecap(outline: Outline, progress: Progress): string[] {
   const next = nextStep(outline, progress);
@@ -67,7 +60,7 @@ export function formatRecap(outline: Outline, progress: Progress): string[] {
 }
 
 function describeBuilt(outline: Outline, progress: Progress): string | undefined {
-  const passed = listFinished(outline, progress).filter(isExercise);
+  const passed = listDone(itemsOf(outline), progress).filter(isExercise);
   const latest = passed.at(-1);
   if (!latest) return undefined;
   const milestone = passed
@@ -106,7 +99,7 @@ export function findRecapLessons(
   outline: Outline,
   progress: Progress,
 ): { readonly milestone: Milestone; readonly lessons: readonly string[] } | undefined {
-  const read = listFinished(outline, progress).filter((item) => !isExercise(item));
+  const read = listDone(itemsOf(outline), progress).filter((item) => !isExercise(item));
   const milestone = read.map((item) => findMilestoneOf(outline, item)).findLast(Boolean);
   if (!milestone) return undefined;
   const lessons = read.filter((item) => milestone.items.includes(item)).map(({ id }) => id);

@@ -11,7 +11,6 @@ import {
 } from './milestones.ts';
 import {
   getCorePath,
-  getDoneAt,
   getEpilogue,
   getFullPath,
   getRecommendedOrder,
@@ -20,6 +19,7 @@ import {
   isExercise,
   isSameItem,
   listCoreMilestones,
+  listDone,
   listLaterMilestones,
   type Milestone,
   type Outline,
@@ -42,15 +42,7 @@ function hasLeftByReading(outline: Outline, progress: Progress): boolean {
     !lessonProgress(progress, item.id).keepsPath ||
     outline.assignment?.items.includes(item) === true;
   const lessons = getFullPath(outline).filter((item) => item.kind === 'lesson' && setsPath(item));
-  return findLastDone(lessons, progress)?.heart === false;
-}
-
-function findLastDone(items: readonly OutlineItem[], progress: Progress): OutlineItem | undefined {
-  const doneAt = (item: OutlineItem): number => getDoneAt(item, progress) ?? 0;
-  return items
-    .filter((item) => isDone(item, progress))
-    .sort((a, b) => doneAt(a) - doneAt(b))
-    .at(-1);
+  return listDone(lessons, progress).at(-1)?.heart === false;
 }
 
 /**
@@ -94,7 +86,7 @@ export function isDetour(outline: Outline, progress: Progress, item: ItemRef | n
 export function withoutDetour(outline: Outline, progress: Progress): Progress {
   if (!isDetour(outline, progress, progress.current)) return progress;
   const path = getCorePath(outline);
-  const finished = findLastDone(path, progress) ?? null;
+  const finished = listDone(path, progress).at(-1) ?? null;
   const following = path.slice(finished ? path.indexOf(finished) + 1 : 0).find(isExercise);
   const isStarted =
     following && !['none', 'passed'].includes(exerciseProgress(progress, following.id).status);

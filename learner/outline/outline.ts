@@ -205,3 +205,9 @@ export function getDoneAt({ kind, id }: ItemRef, progress: Progress): number | u
     ? lessonProgress(progress, id).readAt
     : exerciseProgress(progress, id).firstPassedAt;
 }
+
+/** Lists the items that are done, in the order in which the learner finished them. */
+export function listDone(items: readonly OutlineItem[], progress: Progress): OutlineItem[] {
+  const doneAt = (item: OutlineItem): number => getDoneAt(item, progress) ?? 0;
+  return items.filter((item) => isDone(item, progress)).sort((a, b) => doneAt(a) - doneAt(b));
+}

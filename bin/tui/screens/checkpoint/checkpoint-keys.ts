@@ -1,38 +1,29 @@
 import { isReached } from '../../../../learner/index.ts';
-import { getAnswer, submitFinalAnswer } from '../../../../presenter/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import { appKeys, backKey } from '../../input/app-keys.ts';
 import type { KeyBinding } from '../../input/key-binding.ts';
-import type { MoveKeyContext } from '../../input/key-context.ts';
-import { listKeys } from '../../input/move-keys.ts';
 import { save } from '../../session/effect.ts';
 import type { Outcome } from '../../session/outcome.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
-import { clampTop, type Movement, moveTop } from '../../text/page.ts';
 import { createGoalState, type GoalState } from '../goal/goal-state.ts';
-import { findChoiceLine } from '../lesson/quiz-lines.ts';
+import { answerQuestion, type ReviewKeyContext, reviewKeys } from '../review/review-keys.ts';
+import { atQuestion, getOpenQuestion, getQuestion } from '../review/review-state.ts';
 import { continueAfterCheckpoint } from './checkpoint-navigation.ts';
 import { checkpointPage } from './checkpoint-page.ts';
-import {
-  atQuestion,
-  type CheckpointState,
-  getOfferedGoal,
-  getQuestion,
-} from './checkpoint-state.ts';
+import { type CheckpointState, getOfferedGoal } from './checkpoint-state.ts';
 
 /** Where the learner is: at a question that is open or answered, or at the goal. */
 export type CheckpointStage = 'loading' | 'open' | 'answered' | 'goal' | 'no-goal';
 
-export interface CheckpointKeyContext extends MoveKeyContext {
+export interface CheckpointKeyContext extends ReviewKeyContext {
   readonly stage: CheckpointStage;
 }
 
 export function getStage(state: CheckpointState, context: ScreenContext): CheckpointStage {
   const goal = getOfferedGoal(state, context);
   if (goal) return context.goalObstacle(goal) ? 'no-goal' : 'goal';
-  const question = getQuestion(state);
-  if (!question) return 'loading';
-  return getAnswer(question, state.quiz) === undefined ? 'open' : 'answered';
+  if (!getQuestion(state)) return 'loading';
+  return getOpenQuestion(state) ? 'open' : 'answered';
 }
 
 const enterLabels: Partial<Record<CheckpointStage, string>> = {
@@ -51,19 +42,7 @@ export const checkpointKeys: readonly KeyBinding<CheckpointState, CheckpointKeyC
         : stage === 'loading' && msg('The checkpoint is still loading.'),
     press: pressEnter,
   },
-  {
-    keys: ['1', '2', '3', '4', '5', '6'],
-    description: msg('Answer by number'),
-    disabledReason: ({ stage }) =>
-      stage !== 'open' && msg('There is no question to answer right now.'),
-    press: (state, context, digit) => {
-      const count = getQuestion(state)!.choices.length;
-      if (Number(digit) > count)
-        return { state, message: t('Choose a number from 1 to {count}.', { count }) };
-      return submit(state, context, Number(digit) - 1);
-    },
-  },
-  ...listKeys(move),
+  ...reviewKeys(checkpointPage, submit),
   {
     keys: [']'],
     description: msg('Skip the rest of the checkpoint (you can reopen it from the map)'),
@@ -90,7 +69,7 @@ function pressEnter(state: CheckpointState, context: ScreenContext): Outcome<Che
   return { state, navigation: { to: 'screen', screen, closes: 'all' } };
 }
 
-/** Saves the answer and scrolls to the correct one. A missed question comes back in the next checkpoint. */
+/** Saves the answer. A missed question comes back in the next checkpoint. */
 function submit(
   state: CheckpointState,
   context: ScreenContext,
@@ -98,28 +77,9 @@ function submit(
 ): Outcome<CheckpointState> {
   const { id } = state.milestone;
   const question = getQuestion(state)!;
-  const quiz = submitFinalAnswer({ ...state.quiz, choice }, question);
-  const page = checkpointPage({ ...state, quiz }, context);
-  const top = clampTop(findChoiceLine(page.lines, getAnswer(question, quiz)!), page);
+  const answered = answerQuestion(state, choice, (next) => checkpointPage(next, context));
   return {
-    state: { ...state, quiz, top, isJustOpened: false },
+    state: { ...answered, isJustOpened: false },
     effects: [save((progress) => progress.saveCheckpointAnswer(id, question, choice))],
   };
-}
-
-/** Moves between the choices of an open question, and scrolls otherwise. */
-function move(
-  state: CheckpointState,
-  context: ScreenContext,
-  to: Movement,
-): Outcome<CheckpointState> {
-  const page = checkpointPage(state, context);
-  if (getStage(state, context) !== 'open')
-    return { state: { ...state, top: moveTop(to, state.top, page) } };
-  const by = to === 'bottom' || to.endsWith('down') ? 1 : -1;
-  const last = getQuestion(state)!.choices.length - 1;
-  const choice = Math.max(0, Math.min(last, state.quiz.choice + by));
-  // Keep the selected choice away from the bottom, so that all of it shows.
-  const top = clampTop(findChoiceLine(page.lines, choice) - Math.floor(page.height * 0.7), page);
-  return { state: { ...state, quiz: { ...state.quiz, choice }, top } };
 }

@@ -8,7 +8,8 @@ import type { Goal } from '../../ports.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { createPage, type Page } from '../../text/page.ts';
 import { drawQuestion } from '../lesson/quiz-lines.ts';
-import { type CheckpointState, getOfferedGoal, getQuestion } from './checkpoint-state.ts';
+import { getQuestion } from '../review/review-state.ts';
+import { type CheckpointState, getOfferedGoal } from './checkpoint-state.ts';
 
 /** Lays out the question on screen or, after the last one, the offer of the goal. */
 export function checkpointPage(state: CheckpointState, context: ScreenContext): Page {

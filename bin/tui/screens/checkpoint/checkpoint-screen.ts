@@ -1,31 +1,37 @@
-import { formatCheckpointTitle, isReadyToHandIn } from '../../../../learner/index.ts';
-import { checkpointWords } from '../../../../presenter/index.ts';
+import {
+  formatCheckpointTitle,
+  isReadyToHandIn,
+  pickRemainingQuestions,
+} from '../../../../learner/index.ts';
+import { checkpointWords, listReviewQuestions } from '../../../../presenter/index.ts';
 import { fitBlock, indentLines, type Line, span } from '../../../../text/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { scrollEdges, visibleLines } from '../../text/page.ts';
 import { messages as goalMessages } from '../goal/wording.ts';
+import { getReviewKeyContext } from '../review/review-keys.ts';
+import { getQuestion, receiveLesson } from '../review/review-state.ts';
 import type { Screen } from '../screen.ts';
 import { type CheckpointKeyContext, checkpointKeys, getStage } from './checkpoint-keys.ts';
 import { checkpointPage } from './checkpoint-page.ts';
-import { type CheckpointState, getQuestion, receiveLesson } from './checkpoint-state.ts';
+import type { CheckpointState } from './checkpoint-state.ts';
 
 /** Shows a milestone's checkpoint: a few questions from earlier lessons, and then a goal. */
 export const checkpointScreen: Screen<CheckpointState, CheckpointKeyContext> = {
   kind: 'checkpoint',
   modes: { checkpoint: { title: msg('screen::Checkpoint'), keys: checkpointKeys } },
   mode: () => 'checkpoint',
-  keyContext: (state, context) => {
-    const stage = getStage(state, context);
-    if (stage !== 'open')
-      return { stage, ...scrollEdges(checkpointPage(state, context), state.top) };
-    const { choice } = state.quiz;
-    return { stage, atTop: choice === 0, atEnd: choice === getQuestion(state)!.choices.length - 1 };
-  },
+  keyContext: (state, context) => ({
+    stage: getStage(state, context),
+    ...getReviewKeyContext(state, checkpointPage(state, context)),
+  }),
   initialEffects: ({ lessons }) =>
     Object.keys(lessons).map((id) => ({ effect: 'read-lesson', id })),
   reducers: {
-    'lesson-read': (state, { lesson }, context) => receiveLesson(state, lesson, context),
+    'lesson-read': (state, { lesson }, { progress }) =>
+      receiveLesson(state, lesson, (lessons) =>
+        pickRemainingQuestions(listReviewQuestions(lessons), progress, state.milestone),
+      ),
   },
   view: {
     header: ({ milestone }) => [

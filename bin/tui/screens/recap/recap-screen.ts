@@ -1,28 +1,28 @@
-import { recapWords } from '../../../../presenter/index.ts';
+import { listQuizQuestions, pickRecapQuestions, recapWords } from '../../../../presenter/index.ts';
 import { fitBlock, indentLines, span } from '../../../../text/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import { scrollEdges, visibleLines } from '../../text/page.ts';
 import { messages as goalMessages } from '../goal/wording.ts';
+import { getReviewKeyContext, type ReviewKeyContext } from '../review/review-keys.ts';
+import { receiveLesson } from '../review/review-state.ts';
 import type { Screen } from '../screen.ts';
-import { type RecapKeyContext, recapKeys } from './recap-keys.ts';
+import { recapKeys } from './recap-keys.ts';
 import { recapPage } from './recap-page.ts';
-import { getOpenQuestion, type RecapState, receiveLesson } from './recap-state.ts';
+import type { RecapState } from './recap-state.ts';
 
 /** Greets a learner after a long break with a recap, and offers two questions. */
-export const recapScreen: Screen<RecapState, RecapKeyContext> = {
+export const recapScreen: Screen<RecapState, ReviewKeyContext> = {
   kind: 'recap',
   modes: { recap: { title: msg('Welcome back'), keys: recapKeys } },
   mode: () => 'recap',
-  keyContext: (state, context) => {
-    const question = getOpenQuestion(state);
-    if (!question) return { isAsking: false, ...scrollEdges(recapPage(state, context), state.top) };
-    const { choice } = state.quiz;
-    return { isAsking: true, atTop: choice === 0, atEnd: choice === question.choices.length - 1 };
-  },
+  keyContext: (state, context) => getReviewKeyContext(state, recapPage(state, context)),
   initialEffects: ({ lessons }) =>
     Object.keys(lessons).map((id) => ({ effect: 'read-lesson', id })),
   reducers: {
-    'lesson-read': (state, { lesson }, context) => receiveLesson(state, lesson, context),
+    'lesson-read': (state, { lesson }, { progress }) =>
+      receiveLesson(state, lesson, (lessons) =>
+        pickRecapQuestions(listQuizQuestions(lessons), progress),
+      ),
   },
   view: {
     header: () => [[span(recapWords.title(), 'title')], []],
