@@ -1,5 +1,6 @@
-// Stops a release if package.json doesn't name the repository, or doesn't match the repository and
-// tag that GitHub is releasing. Runs before `npm publish`, and before the release workflow's tests.
+// Stops a release if package.json doesn't name the repository, doesn't match the repository and tag
+// that GitHub is releasing, or has a version that the changelog lacks. Runs before `npm publish`,
+// and before the release workflow's tests.
 import { readFileSync } from 'node:fs';
 
 const { version, repository } = JSON.parse(readFileSync('package.json', 'utf8'));
@@ -16,6 +17,11 @@ if (tag && tag !== `v${version}`)
   fail(
     `The tag is ${tag}, but the version in package.json is ${version}.`,
     'Delete the tag, and create one with `npm version`.',
+  );
+if (!readFileSync('CHANGELOG.md', 'utf8').split(/\r?\n/).includes(`## ${version}`))
+  fail(
+    `CHANGELOG.md has no heading "## ${version}".`,
+    'Describe the release there, and commit the change before you tag it.',
   );
 
 /**

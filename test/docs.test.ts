@@ -17,7 +17,7 @@ const folders = [
 ];
 /** Build output, and paths that only exist on users' machines. */
 const notInRepository =
-  /^(dist|site|my-cluster|\.course(-\w+)?|results|submissions)\/|^bench\/bundle|^grader\/classroom|^(watch\.ts|AGENTS\.md)$/;
+  /^(dist|site|my-cluster|\.course(-\w+)?|results|submissions)\/|^bench\/bundle|^grader\/classroom|^(watch\.ts|AGENTS\.md|vite\.config\.mjs)$/;
 /** Only files that a fresh clone has, so stray local files can't make a dead path pass. */
 const files = [
   ...readdirSync(root, { withFileTypes: true }).flatMap((each) => (each.isFile() ? each.name : [])),
@@ -27,7 +27,7 @@ const files = [
   ),
 ].filter((path) => !notInRepository.test(path));
 const manuals = files.filter((path) =>
-  /^docs\/.*\.md$|(^|\/)(README|CONTRIBUTING)\.md$/.test(path),
+  /^docs\/.*\.md$|(^|\/)(README|CONTRIBUTING|CHANGELOG)\.md$/.test(path),
 );
 const shipped = files.filter(belongsInPackage);
 
@@ -125,7 +125,7 @@ describe.each(manuals)('%s', (page) => {
   });
 });
 
-it.each(manuals.filter((page) => page.startsWith('docs/')))(
+it.each(manuals.filter((page) => page.startsWith('docs/') || page === 'CHANGELOG.md'))(
   'keeps the links in %s working in the installed package',
   (page) => {
     const paths = listLinks(page, read(page)).map(({ path }) => path);

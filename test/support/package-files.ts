@@ -1,7 +1,7 @@
 // The kinds of file that the npm package contains. This is independent of `files` in package.json,
 // and stricter, so that a mistake there can neither drop a file nor publish a hidden test.
 const patterns: readonly RegExp[] = [
-  /^(LICENSE|package\.json|README(\.[\w-]+)?\.md|bin\/start\.mjs)$/,
+  /^(LICENSE|CHANGELOG\.md|package\.json|README(\.[\w-]+)?\.md|bin\/start\.mjs)$/,
   /^(lessons|locales|exercises)\/README\.md$/,
   /^docs\/[^/]+\.(md|svg)$/,
   /^lessons\/(plan\.json|(glossary|wording)\.[\w-]+\.yaml|[^/]+\/[^/]+\/[\w-]+\.md)$/,
