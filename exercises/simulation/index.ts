@@ -17,5 +17,6 @@ export * from './panel.ts';
 export * from './pick-outcome.ts';
 export * from './picture.ts';
 export * from './show-cluster.ts';
+export * from './show-panels.ts';
 export * from './simulation.ts';
 export * from './text-width.ts';

@@ -119,6 +119,13 @@ it("a rollout's deadline timer disappears once the deadline is exceeded", async 
   expect(formatPicture(frames.at(-1)!)).toMatch(/ProgressDeadlineExceeded$/m);
 });
 
+it("the log store's row ends with the newest line, even when the numbers have three digits", async () => {
+  await harness.open('addons/log-collector');
+  const picture = formatPicture(await runToEnd(90));
+  const newest = /(\d{3})◀/.exec(picture)![1];
+  expect(picture).toMatch(new RegExp(`store .* ${newest}$`, 'm'));
+});
+
 it("a flood's picture shows whose requests wait, and behind whom", async () => {
   await harness.open('apiserver/flow-control');
   const [, , crawler] = listRows(await runToEnd('flood', 6));

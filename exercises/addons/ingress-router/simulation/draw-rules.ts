@@ -1,6 +1,6 @@
 import { parseTime } from 'course/kit';
 import type { WebRequest } from '#exercise/addons/ingress-router';
-import { banner, Canvas, chip, type Drawing, type Span, span, t } from '#simulation';
+import { banner, chip, type Drawing, type Span, showPanels, span, t } from '#simulation';
 import { dayMs, type Verdict } from './judge-rules.ts';
 
 const styles = {
@@ -8,12 +8,11 @@ const styles = {
   loses: { symbol: '·', tone: 'plain' },
   'no match': { symbol: '✗', tone: 'dim' },
 } as const;
-const columns = [1, 10, 24, 32, 43];
+const columns = [0, 9, 23, 31, 42];
 
 /** Draws the request, and every rule with the reason why it won or lost. */
 export function drawRules({ host, path }: WebRequest, verdicts: readonly Verdict[]): Drawing {
   const winner = verdicts.find(({ outcome }) => outcome === 'wins');
-  const title = t('ingress::request');
   const route = [
     span(`${host}${path}`, 'strong'),
     winner ? span(`→ Service ${winner.rule.service.name}`, 'good') : span('→ 404', 'bad'),
@@ -24,26 +23,13 @@ export function drawRules({ host, path }: WebRequest, verdicts: readonly Verdict
     t('ingress::type'),
     t('ingress::path'),
     t('ingress::result'),
-  ].map((text) => span(text, 'dim'));
+  ];
   const rows = verdicts.map(buildRow);
   const legend = t('Matching rules are ranked by host, then type, path length and age.');
-
-  const canvas = new Canvas();
-  canvas.putRows(columns, 0, [
-    [span(title, 'dim'), route],
-    [],
-    header,
-    ...rows,
-    [],
-    [span(legend, 'dim')],
-  ]);
-  return {
-    picture: canvas.lines(),
-    panels: [
-      banner(title, ...route),
-      { kind: 'table', widths: [5, 9, 4, 6, 12], header, rows, legend: [legend] },
-    ],
-  };
+  return showPanels(
+    [banner(t('ingress::request'), ...route)],
+    [{ kind: 'table', widths: [5, 9, 4, 6, 12], columns, header, rows, legend: [legend] }],
+  );
 }
 
 function buildRow({ rule, outcome, reason }: Verdict): Span[] {

@@ -2,7 +2,6 @@ import type { Random } from 'course/kit';
 import type { LogCollector } from '#exercise/addons/log-collector';
 import {
   banner,
-  Canvas,
   type Choice,
   createChoice,
   type Drawing,
@@ -11,6 +10,7 @@ import {
   joinWithAnd,
   plural,
   type SimulationRun,
+  showPanels,
   span,
   t,
 } from '#simulation';
@@ -24,7 +24,7 @@ const maxFiles = 4;
 /** The log is rotated after this many lines. */
 const maxLinesPerFile = 6;
 /** The number of stored lines that fit in one row. */
-const maxShownLines = 18;
+const maxShownLines = 17;
 
 /**
  * Simulates a container that prints numbered lines to a rotating log file. After each step, the
@@ -180,23 +180,20 @@ export class CollectorWorld implements SimulationRun {
     const { missing, twice } = this.#countProblems();
     const lost = span(t('lost: {count}', { count: missing }), missing > 0 ? 'bad' : 'plain');
     const duplicated = t('twice: {count}', { count: twice });
-    const problems = span(`${lost.text}   ${duplicated}`, lost.tone);
-    const legend = `◀ ${t('checkpoint: read up to here')}`;
-
-    const canvas = new Canvas();
-    canvas.putRows([1, 12], 0, files);
-    canvas.putRows([1, 12], maxFiles + 1, [
-      [span(t('logs::store'), 'dim'), span(stored, 'strong')],
-    ]);
-    canvas.putRows([1, 30], maxFiles + 3, [[problems, span(legend, 'dim')]]);
-    return {
-      picture: canvas.lines(),
-      panels: [
-        { kind: 'table', widths: [1, 5], rows: files, legend: [legend] },
-        banner(t('logs::store'), stored),
-        banner(t('logs::lines'), lost, duplicated),
+    const legend = [`◀ ${t('checkpoint: read up to here')}`];
+    return showPanels(
+      [
+        {
+          kind: 'table',
+          widths: [1, 5],
+          columns: [0, 11],
+          capacity: maxFiles,
+          rows: files,
+          legend,
+        },
       ],
-    };
+      [banner(t('logs::store'), stored), banner(t('logs::lines'), lost, duplicated)],
+    );
   }
 
   /**

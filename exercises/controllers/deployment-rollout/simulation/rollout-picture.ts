@@ -1,13 +1,12 @@
 import { type Deployment, parseTime, type ReplicaSet, revisionOf, type Stored } from 'course/kit';
 import {
-  alignText,
   banner,
-  Canvas,
   type Cell,
   chip,
   type Drawing,
   msg,
   type Span,
+  showPanels,
   span,
   t,
 } from '#simulation';
@@ -32,7 +31,6 @@ const podStyles = {
   unready: { symbol: '!', tone: 'bad', label: msg('not ready') },
   terminating: { symbol: '◌', tone: 'dim', label: msg('rollout::terminating') },
 } as const;
-const setColumns = [1, 13, 23, 29];
 
 /**
  * Draws the Deployment, its ReplicaSets and their Pods, the surge and availability limits, and the
@@ -72,24 +70,24 @@ export function drawRollout(snapshot: RolloutSnapshot): Drawing {
 
   const header = ['ReplicaSet', 'revision', t('rollout::size'), t('rollout::Pods')];
   const legend = Object.values(podStyles).map(({ symbol, label }) => `${symbol} ${t(label)}`);
-
-  const canvas = new Canvas();
-  const heading = [span([title, ...settings].join('  '), 'strong'), paused];
-  canvas.putRows([1], 0, [[heading]], 2);
-  canvas.putRows([1, 12, 54], 1, limits);
-  canvas.put(1, 4, alignText(setColumns, header), 'dim');
-  canvas.putRows(setColumns, 5, rows);
-  canvas.putRows([1, 13, 48], 11, conditions);
-  canvas.put(1, 14, legend.join('  '), 'dim');
-  return {
-    picture: canvas.lines(),
-    panels: [
+  return showPanels(
+    [
       banner(title, ...settings, paused),
-      { kind: 'table', widths: [4, 14, 6], rows: limits },
-      { kind: 'table', widths: [4, 3, 2, 12], header, rows, legend },
-      { kind: 'table', widths: [4, 9, 5], rows: conditions },
+      { kind: 'table', widths: [4, 14, 6], columns: [0, 11, 53], rows: limits },
     ],
-  };
+    [
+      {
+        kind: 'table',
+        widths: [4, 3, 2, 12],
+        columns: [0, 12, 22, 28],
+        capacity: 5,
+        header,
+        rows,
+        legend,
+      },
+    ],
+    [{ kind: 'table', widths: [4, 9, 5], columns: [0, 12, 47], rows: conditions }],
+  );
 }
 
 function buildSetRow(

@@ -1,10 +1,10 @@
 import {
-  Canvas,
   type Cell,
   type Drawing,
   plural,
   type Span,
   type Step,
+  showPanels,
   span,
   t,
 } from '#simulation';
@@ -38,21 +38,10 @@ export function drawPipeline(view: PipelineView): Drawing {
   const steps = [watchStep, handlerStep, queueStep, workerStep, backoffStep].map((build) =>
     build(view),
   );
-  const canvas = new Canvas();
-  canvas.putRows([3, 13, 28, 43], 0, [header.map((text) => span(text, 'dim')), ...rows]);
-  canvas.putRows(
-    [1, 3, 13],
-    rows.length + 2,
-    steps.map(({ mark, name, facts }) => [mark ?? span('·', 'dim'), span(name, 'strong'), facts]),
-    2,
+  return showPanels(
+    [{ kind: 'table', widths: [2, 3, 3, 3], columns: [2, 12, 27, 42], header, rows }],
+    [{ kind: 'steps', steps }],
   );
-  return {
-    picture: canvas.lines(),
-    panels: [
-      { kind: 'table', widths: [2, 3, 3, 3], header, rows },
-      { kind: 'steps', steps },
-    ],
-  };
 }
 
 function buildPodRow(name: string, { server, pipeline }: PipelineView): Cell[] {

@@ -1,14 +1,5 @@
 import type { Job, Pod } from 'course/kit';
-import {
-  alignText,
-  banner,
-  Canvas,
-  type Cell,
-  type Drawing,
-  span,
-  type Tone,
-  t,
-} from '#simulation';
+import { banner, type Cell, type Drawing, showPanels, span, type Tone, t } from '#simulation';
 
 /** The state that the picture shows. */
 export interface JobSnapshot {
@@ -21,7 +12,6 @@ export interface JobSnapshot {
 export const jobCard = 'Job sum';
 
 const podRows = 9;
-const columns = [1, 14, 26, 34];
 
 /** Draws the Job's counters, its lists of uncounted Pods, and the Pods themselves. */
 export function drawJob({ job, pods, nameOf }: JobSnapshot): Drawing {
@@ -47,20 +37,11 @@ export function drawJob({ job, pods, nameOf }: JobSnapshot): Drawing {
   const rows = pods.slice(-podRows).map(buildPodRow);
   if (pods.length > podRows)
     rows.push([span(t('job::and {count} older', { count: pods.length - podRows }), 'dim')]);
-
-  const canvas = new Canvas();
-  canvas.put(1, 0, [jobCard, ...settings].join('  '), 'strong');
-  canvas.putRows([1, 10, 34], 1, counters);
-  canvas.put(1, 4, alignText(columns, header), 'dim');
-  canvas.putRows(columns, 5, rows);
-  return {
-    picture: canvas.lines(),
-    panels: [
-      banner(jobCard, ...settings),
-      { kind: 'table', widths: [4, 6, 5], rows: counters },
-      { kind: 'table', widths: [4, 4, 2, 5], header, rows },
-    ],
-  };
+  return showPanels([
+    banner(jobCard, ...settings),
+    { kind: 'table', widths: [4, 6, 5], columns: [0, 9, 33], capacity: 3, rows: counters },
+    { kind: 'table', widths: [4, 4, 2, 5], columns: [0, 13, 25, 33], header, rows },
+  ]);
 }
 
 const tones: Readonly<Record<string, Tone>> = {

@@ -1,14 +1,13 @@
 import type { Node, Pod, Stored } from 'course/kit';
 import {
-  alignText,
   banner,
-  Canvas,
   type Card,
   type Cell,
   type Drawing,
   line,
   msg,
   type Span,
+  showPanels,
   span,
   t,
 } from '#simulation';
@@ -35,11 +34,10 @@ export interface NodeSnapshot {
   secondsUntilEviction(pod: string): number | undefined;
 }
 
-const podColumn = 52;
-const columns = [1, 6, 11, 21, 30, podColumn];
+const columns = [0, 5, 10, 20, 29, 51];
 const headings = [
-  msg('lifecycle::zone'),
   msg('lifecycle::node'),
+  msg('lifecycle::zone'),
   msg('lifecycle::heard'),
   'Ready',
   msg('lifecycle::taints'),
@@ -53,40 +51,15 @@ const shortEffects: Readonly<Record<string, string>> = {
 
 /** Draws a row for each node, then the zones, then the readiness of the web and db workloads. */
 export function drawNodes(snapshot: NodeSnapshot): Drawing {
-  const header = headings.map((heading) => span(t(heading), 'dim'));
+  const header = headings.map((heading) => t(heading));
   const stateLegend = [t('w1? not ready'), t('w1·20 evicted in 20 s'), t('2† terminating')];
   const rows = snapshot.nodes.map((node) => buildNodeRow(node, snapshot));
-  const zones = snapshot.zones.map(toCard);
-
-  const canvas = new Canvas();
-  canvas.putRows(columns, 0, [header, ...rows]);
-  for (const [y, node] of snapshot.nodes.entries()) {
-    const pods = listPods(node, snapshot).live.map(({ text }) => text);
-    if (podColumn + pods.join(' ').length > 76) canvas.put(75, 1 + y, '…', 'dim');
-  }
-  for (const [y, { name, facts, tone }] of zones.entries())
-    canvas.put(1, 7 + y, alignText([1, 9, 28], [name, ...facts.map(({ text }) => text)]), tone);
-  canvas.put(1, 10, t('ready: {workloads}', { workloads: snapshot.workloads }), 'strong');
-  canvas.put(1, 12, `${kindLegend.join('  ')}   ${stateLegend.join('  ')}`, 'dim');
-  return {
-    picture: canvas.lines(),
-    panels: [
-      {
-        kind: 'table',
-        widths: [3, 3, 6, 6, 6, 8],
-        header: putNodeFirst(header),
-        rows: rows.map(putNodeFirst),
-        legend: [...kindLegend, ...stateLegend],
-      },
-      { kind: 'cards', cards: zones },
-      banner(t('pod::ready'), snapshot.workloads),
-    ],
-  };
-}
-
-/** A table's first column names its rows. */
-function putNodeFirst([zone, node, ...rest]: readonly Cell[]): Cell[] {
-  return [node!, zone!, ...rest];
+  const legend = [...kindLegend, ...stateLegend];
+  return showPanels(
+    [{ kind: 'table', widths: [3, 3, 6, 6, 6, 8], columns, header, rows, legend }],
+    [{ kind: 'cards', columns: [0, 38], cards: snapshot.zones.map(toCard) }],
+    [banner(t('pod::ready'), snapshot.workloads)],
+  );
 }
 
 function toCard({ name, state, rate }: ZoneView): Card {
@@ -115,8 +88,8 @@ function buildNodeRow(node: Stored<Node>, snapshot: NodeSnapshot): Cell[] {
   );
   const { live, terminating } = listPods(node, snapshot);
   return [
-    zoneOf(node),
     span(name, 'strong'),
+    zoneOf(node),
     span(
       seconds === 0 ? t('heartbeat::now') : t('heartbeat::{seconds} s ago', { seconds }),
       seconds > 50 ? 'bad' : seconds > 0 ? 'warn' : 'plain',

@@ -1,5 +1,5 @@
 import type { Condition, Stored, Website } from 'course/kit';
-import { type Drawing, type Line, line, padText, type Span, span, t } from '#simulation';
+import { type Drawing, type Line, line, type Span, showPanels, span, t } from '#simulation';
 import { entryKey, getReadyCondition, type WebsiteCluster, websites } from '#small-cluster';
 import { blog } from './user-choices.ts';
 
@@ -43,22 +43,10 @@ export function drawWebsite(cluster: WebsiteCluster, isRunning: boolean): Drawin
     buildRow(
       `  ${t('operator::entry')}`,
       entry ? truncate(entry) : missing(),
-      span(entry && !site ? `  ${t('operator::left over')}` : '', 'bad'),
+      span(entry && !site ? t('operator::left over') : '', 'bad'),
     ),
   ];
-  return {
-    picture: rows.map(toLine),
-    panels: [{ kind: 'table', widths: [1, 3], rows: rows.map(toCells) }],
-  };
-}
-
-/** A table has no indentation, so an arrow marks the Website's fields. */
-function toCells(row: Row): Row {
-  return row.length === 2 ? [row[0].replace(/^ {4}/, '↪ '), row[1]] : row;
-}
-
-function toLine(row: Row): Line {
-  return row.length === 2 ? line(padText(row[0], 17), ...row[1]) : row;
+  return showPanels([{ kind: 'table', widths: [1, 3], columns: [0, 17], gap: 2, rows }]);
 }
 
 function buildSiteRows(site: Stored<Website> | undefined): Row[] {
@@ -73,10 +61,10 @@ function buildSiteRows(site: Stored<Website> | undefined): Row[] {
     buildRow(
       '  Website',
       specText,
-      span(deletionTimestamp ? `  ${t('object::being deleted')}` : '', 'warn'),
+      span(deletionTimestamp ? t('object::being deleted') : '', 'warn'),
     ),
-    buildRow('    finalizers', finalizers.length > 0 ? truncate(finalizers.join(', ')) : missing()),
-    buildRow('    Ready', ready ? drawReady(ready) : missing()),
+    buildRow('  ↪ finalizers', finalizers.length > 0 ? truncate(finalizers.join(', ')) : missing()),
+    buildRow('  ↪ Ready', ready ? drawReady(ready) : missing()),
   ];
 }
 

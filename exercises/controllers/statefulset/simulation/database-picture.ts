@@ -1,15 +1,5 @@
 import { isPodReady, type Pod, type StatefulSet, type Stored } from 'course/kit';
-import {
-  alignText,
-  banner,
-  type Drawing,
-  type Line,
-  line,
-  plural,
-  type Span,
-  span,
-  t,
-} from '#simulation';
+import { banner, type Drawing, plural, type Span, showPanels, span, t } from '#simulation';
 import { disconnectableOrdinal } from './fake-nodes.ts';
 import { podName, versionOf } from './part.ts';
 
@@ -23,7 +13,7 @@ interface DatabaseSnapshot {
 }
 
 const columns = [0, 10, 32];
-const podWidth = 12;
+const podWidth = 10;
 
 /** Draws a line for each disk and the Pod that uses it. */
 export function drawDatabase({ set, pods, rows, isDisconnected }: DatabaseSnapshot): Drawing {
@@ -45,23 +35,10 @@ export function drawDatabase({ set, pods, rows, isDisconnected }: DatabaseSnapsh
         : [span(t('object::none'), 'dim')],
     ];
   });
-  return {
-    picture: [
-      line(`db ${goal}`),
-      line(),
-      line(span(alignText(columns, header), 'dim')),
-      ...disks.map(([ordinal, disk, pod]) =>
-        line(alignText(columns, [ordinal, disk, '']), ...separateWarning(pod)),
-      ),
-    ],
-    panels: [banner('db', goal), { kind: 'table', widths: [2, 5, 6], header, rows: disks }],
-  };
-}
-
-/** Puts a comma before the warning that may follow a Pod's name and state. */
-function separateWarning(pod: Line): Line {
-  const warnings = pod.slice(2).map(({ text, tone }) => span(t('clauses::, ') + text, tone));
-  return [...pod.slice(0, 2), ...warnings];
+  return showPanels(
+    [banner('db', goal)],
+    [{ kind: 'table', widths: [2, 5, 6], columns, gap: 2, header, rows: disks }],
+  );
 }
 
 function drawPod(pod: Stored<Pod>, isDisconnected: boolean): Span[] {

@@ -1,15 +1,5 @@
 import type { ImageDisk, ImageRequest, ResolveImage, StoredImage } from 'course/kit';
-import {
-  banner,
-  type Drawing,
-  joinWithAnd,
-  line,
-  padSpan,
-  padText,
-  type Span,
-  span,
-  t,
-} from '#simulation';
+import { banner, joinWithAnd, type Span, span, type TextPanel, t } from '#simulation';
 
 /** The exercise's module. */
 export type ImagePart = typeof import('#exercise/kubelet/image-store');
@@ -79,8 +69,8 @@ export class ImageNode {
     ];
   }
 
-  /** Draws the disk usage, followed by the images, most recently used first. */
-  draw(): Drawing {
+  /** Describes the disk usage, followed by the images, most recently used first. */
+  buildPanels(): TextPanel[] {
     const tone = this.#percent >= disk.highPercent ? 'warn' : 'plain';
     const usage = t('{used} of {capacity} MB, {percent}%', {
       used: this.#used,
@@ -90,21 +80,10 @@ export class ImageNode {
     const label = t('label::disk: ');
     const images = [...this.#images].sort((a, b) => b.lastUsed - a.lastUsed);
     const rows = images.map((image) => this.#buildRow(image));
-    const heading = line(span(this.name, 'strong'), `  ${label}`, span(usage, tone));
-    const lines = rows.map(([tag, digest, state, layers]) =>
-      line(
-        `  ${padText(tag, 10)}${digest.padEnd(9)}`,
-        padSpan(state, 8),
-        layers.map(({ text }) => text).join(' '),
-      ),
-    );
-    return {
-      picture: [heading, ...lines],
-      panels: [
-        banner(this.name, span(label + usage, tone)),
-        { kind: 'table', widths: [4, 3, 3, 10], rows },
-      ],
-    };
+    return [
+      banner(this.name, span(label + usage, tone)),
+      { kind: 'table', widths: [4, 3, 3, 10], columns: [2, 12, 21, 29], rows },
+    ];
   }
 
   #buildRow({ digest, names, layers }: StoredImage): [string, string, Span, Span[]] {

@@ -4,8 +4,8 @@ import {
   type Choice,
   type Frame,
   joinWithAnd,
-  line,
   type SimulationRun,
+  showPanels,
   span,
   t,
 } from '#simulation';
@@ -53,21 +53,14 @@ export class ImageWorld implements SimulationRun {
   }
 
   frame(): Frame {
-    const facts = [
-      `  ${t('shop:1 is build-{build}', { build: this.#build })}`,
-      span(this.#isReachable ? '' : t('registry:: (down)'), 'bad'),
-      `    ${t("shop's pull policy: {policy}", { policy: this.#policy })}`,
-    ];
-    const nodes = this.#nodes.map((node) => node.draw());
-    return {
-      sentences: this.#narration,
-      picture: [
-        line(span(t('images::registry'), 'strong'), ...facts),
-        line(''),
-        ...nodes.flatMap(({ picture }) => picture),
-      ],
-      panels: [banner(t('images::registry'), ...facts), ...nodes.flatMap(({ panels }) => panels)],
-    };
+    const registry = banner(
+      t('images::registry'),
+      t('shop:1 is build-{build}', { build: this.#build }),
+      span(this.#isReachable ? '' : t('registry::(down)'), 'bad'),
+      t("shop's pull policy: {policy}", { policy: this.#policy }),
+    );
+    const nodes = this.#nodes.flatMap((node) => node.buildPanels());
+    return { sentences: this.#narration, ...showPanels([registry], nodes) };
   }
 
   #actions(): Action[] {

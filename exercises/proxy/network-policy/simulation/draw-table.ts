@@ -1,14 +1,5 @@
 import type { Verdict } from '#exercise/proxy/network-policy';
-import {
-  type Drawing,
-  joinSentences,
-  line,
-  padSpan,
-  padText,
-  type Span,
-  span,
-  t,
-} from '#simulation';
+import { type Drawing, type Span, showPanels, span, type TextTable, t } from '#simulation';
 import { type HostPair, hosts } from './hosts.ts';
 import type { SamplePolicy } from './sample-policies.ts';
 
@@ -20,49 +11,34 @@ export function drawTable(
   getVerdict: (pair: HostPair) => Verdict,
   added: readonly SamplePolicy[],
 ): Drawing {
-  const corner = t('from \\ to');
   const legend = [t('EGRESS: blocked at the client.'), t('INGRESS: blocked at the server.')];
   const servers = hosts.map(({ name }) => name.split('/').at(-1)!);
-  const clients = hosts.map((from) => ({
-    name: from.name,
-    cells: hosts.map((to) =>
-      from === to ? span('-', 'dim') : drawVerdict(getVerdict([from, to])),
-    ),
-  }));
-  const heading = line(
-    span(added.length > 0 ? t('Policies in shop') : t('There are no policies.'), 'strong'),
+  const verdicts = hosts.map((from) =>
+    hosts.map((to) => (from === to ? span('-', 'dim') : drawVerdict(getVerdict([from, to])))),
   );
-  const policies = added.map(({ name, summary }) =>
-    line(span(name.padEnd(nameWidth), 'accent'), t(summary)),
-  );
-  return {
-    picture: [
-      line(
-        span(padText(corner, nameWidth), 'dim'),
-        span(servers.map((name) => name.padEnd(cellWidth)).join(''), 'strong'),
-      ),
-      ...clients.map(({ name, cells }) =>
-        line(name.padEnd(nameWidth), ...cells.map((cell) => padSpan(cell, cellWidth))),
-      ),
-      line(span(joinSentences(legend), 'dim')),
-      heading,
-      ...policies,
+  const buildTable = (setCase: (text: string) => string): TextTable => ({
+    kind: 'table',
+    widths: [5, ...servers.map(() => 3)],
+    columns: [0, ...servers.map((_, i) => nameWidth + i * cellWidth)],
+    header: [t('from \\ to'), ...servers],
+    rows: verdicts.map((cells, i) => [
+      hosts[i]!.name,
+      ...cells.map(({ text, tone }) => span(setCase(text), tone)),
+    ]),
+    legend: legend.map(setCase),
+  });
+  const policies: TextTable = {
+    kind: 'table',
+    widths: [1, 2],
+    columns: [0, nameWidth],
+    header: [
+      span(added.length > 0 ? t('Policies in shop') : t('There are no policies.'), 'strong'),
     ],
-    panels: [
-      {
-        kind: 'table',
-        widths: [5, ...servers.map(() => 3)],
-        header: [corner, ...servers],
-        // Six columns of capitals are too wide for a phone.
-        rows: clients.map(({ name, cells }) => [
-          name,
-          ...cells.map(({ text, tone }) => span(text.toLowerCase(), tone)),
-        ]),
-        legend: legend.map((text) => text.toLowerCase()),
-      },
-      { kind: 'table', widths: [1, 2], header: heading, rows: policies },
-    ],
+    rows: added.map(({ name, summary }) => [span(name, 'accent'), t(summary)]),
   };
+  const { picture } = showPanels([buildTable((text) => text), policies]);
+  // Six columns of capitals are too wide for a phone.
+  return { picture, panels: [buildTable((text) => text.toLowerCase()), policies] };
 }
 
 function drawVerdict(verdict: Verdict): Span {

@@ -1,10 +1,8 @@
-import { banner, type Drawing, type Line, line, padSpan, type Span, span, t } from '#simulation';
+import { banner, type Drawing, type Line, line, type Span, showPanels, span, t } from '#simulation';
 import { formatLines, formatRules, formatServices } from './format-counts.ts';
 import { modes, type Path } from './proxy.ts';
 import type { SampleCluster } from './sample-cluster.ts';
 
-const tableWidths = [22, 16, 16];
-const pathWidths = [38, 38];
 const maxChainName = 24;
 /** A path can have 8 chains, but the picture only has room for this many. */
 const maxChains = 6;
@@ -29,20 +27,10 @@ export function drawComparison(
     name,
     facts: latest?.paths ? describePath(latest.paths[name]) : [],
   }));
-  const pathRows = transpose(cards.map(({ name, facts }) => [span(name, 'accent'), ...facts]));
-  return {
-    picture: [
-      ...padRows([header.map((text) => span(text, 'strong')), ...rows], tableWidths),
-      [],
-      line(span(t('Latest packet: '), 'strong'), packet),
-      ...padRows(pathRows, pathWidths),
-    ],
-    panels: [
-      { kind: 'table', widths: [1, 1, 1], header, rows },
-      banner(t('Latest packet'), packet),
-      { kind: 'cards', cards },
-    ],
-  };
+  return showPanels(
+    [{ kind: 'table', widths: [1, 1, 1], columns: [0, 22, 38], header, rows }],
+    [banner(t('Latest packet'), packet), { kind: 'cards', columns: [0, 38], cards }],
+  );
 }
 
 function drawVerdict({ verdict, endpoint = '' }: Path): Span {
@@ -86,13 +74,4 @@ function describePath(path: Path): Span[] {
   const visible =
     chains.length > maxChains ? [...chains.slice(0, maxChains - 1), span('…')] : chains;
   return [...visible, drawVerdict(path)];
-}
-
-function transpose(columns: readonly Line[]): Line[] {
-  const length = Math.max(...columns.map((column) => column.length));
-  return Array.from({ length }, (_, row) => columns.map((column) => column[row] ?? span('')));
-}
-
-function padRows(rows: readonly Line[], widths: readonly number[]): Line[] {
-  return rows.map((cells) => cells.map((cell, i) => padSpan(cell, widths[i]!)));
 }

@@ -1,47 +1,16 @@
-import {
-  type Drawing,
-  type Line,
-  type Panel,
-  padSpan,
-  plural,
-  type Span,
-  span,
-  t,
-} from '#simulation';
+import { type Drawing, plural, type Span, showPanels, span, t } from '#simulation';
 import { type Gpu, gpus } from './allocators.ts';
 import type { GpuNode } from './gpu-node.ts';
 
-const columnWidths = [9, 8, 20, 20];
+const allocatorColumns = [15, 39];
 
 /** Draws a table with a row per GPU and a column per allocator, and the pending Pods below. */
 export function drawGpus(nodes: readonly GpuNode[]): Drawing {
-  return { picture: drawPicture(nodes), panels: drawPanels(nodes) };
-}
-
-function drawPicture(nodes: readonly GpuNode[]): Line[] {
-  const header = ['', '', ...nodes.map(({ title }) => title)].map((text) => span(text, 'strong'));
-  const rows = gpus.map((gpu, i) => [
-    span(gpu.numaNode === gpus[i - 1]?.numaNode ? '' : `NUMA ${gpu.numaNode}`, 'accent'),
-    span(gpu.name),
-    ...nodes.map((node) => drawOwner(node, gpu)),
-  ]);
-  const pending = nodes.map(drawPending);
-  const pendingRows = Array.from(
-    { length: Math.max(...pending.map(({ length }) => length)) },
-    (_, i) => [
-      span(i === 0 ? t('row::Pending') : '', 'accent'),
-      span(''),
-      ...pending.map((pods) => pods[i] ?? span('')),
-    ],
-  );
-  return [header, ...rows, ...pendingRows].map(padCells);
-}
-
-function drawPanels(nodes: readonly GpuNode[]): Panel[] {
-  return [
+  return showPanels([
     {
       kind: 'table',
       widths: [3, 3, 5, 6],
+      columns: [0, 8, ...allocatorColumns],
       header: ['GPU', 'NUMA', ...nodes.map(({ title }) => title)],
       rows: gpus.map((gpu) => [
         gpu.name,
@@ -51,12 +20,13 @@ function drawPanels(nodes: readonly GpuNode[]): Panel[] {
     },
     {
       kind: 'cards',
+      columns: allocatorColumns,
       cards: nodes.map((node) => ({
         name: t('{allocator}: pending', { allocator: node.title }),
         facts: drawPending(node),
       })),
     },
-  ];
+  ]);
 }
 
 function drawOwner(node: GpuNode, gpu: Gpu): Span {
@@ -74,8 +44,4 @@ function drawPending({ pending }: GpuNode): Span[] {
   return [...pending].map(({ name, count }) =>
     span(t('gpu::{name} needs {count}', { name, count }), 'warn'),
   );
-}
-
-function padCells(cells: readonly Span[]): Line {
-  return cells.map((cell, i) => padSpan(cell, columnWidths[i]!));
 }

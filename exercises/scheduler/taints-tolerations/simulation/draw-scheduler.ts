@@ -1,14 +1,13 @@
 import {
-  alignText,
   banner,
-  Canvas,
   type Cell,
   type Drawing,
   line,
   type Span,
+  showPanels,
   span,
+  type TextTable,
   t,
-  textWidth,
   toSpans,
 } from '#simulation';
 import type { Machine } from './machine.ts';
@@ -35,8 +34,8 @@ export interface ClusterView {
 }
 
 /** The column positions of the node, the filters, the scorers and the total. */
-const verdictColumns = [1, 7, 15, 23, 33, 40, 50, 61, 69];
-const nodeColumns = [1, 7, 13, 33, 52, 57];
+const verdictColumns = [0, 6, 14, 22, 32, 39, 49, 60, 68];
+const nodeColumns = [0, 6, 12, 32, 51, 56];
 const barWidth = 8;
 
 /**
@@ -57,55 +56,46 @@ export function drawScheduler(view: ClusterView): Drawing {
   const needs = lastAttempt
     ? [lastAttempt.size, lastAttempt.workload.constraintText].join(t('clauses::; '))
     : '';
-  const scorers = scorerNames.map((name) => [formatPlugin(name), `×${weights[name]}`]);
+  const scorers = scorerNames.map((name) => line(formatPlugin(name), `×${weights[name]}`));
   const header = [
     t('column::node'),
     ...pluginNames.map(formatPlugin),
     ...scorers,
     t('column::total'),
-  ].map((words) => [words].flat().map((word) => span(word, 'dim')));
+  ];
   const verdicts = view.verdicts.map((verdict) => buildVerdictRow(verdict, view));
   const nodeHeader = [
-    t('column::zone'),
     t('column::node'),
+    t('column::zone'),
     t('column::cpu requested'),
     t('column::memory requested'),
     t('column::disk'),
     t('column::taints'),
   ];
-  const nodes = view.machines.map((machine) => buildNodeRow(machine, view));
-
-  const canvas = new Canvas();
-  canvas.putRows([1, 7], 0, queues);
-  if (lastAttempt)
-    canvas.putRows(
-      verdictColumns,
-      3,
-      [[span(t('{field}: {value}', { field: title, value: needs }), 'strong')], header],
-      0,
-    );
-  else canvas.put(1, 3, title, 'dim');
-  for (const [y, row] of verdicts.entries()) {
-    // Shift left if needed, because the longest reason doesn't fit to the right of its column.
-    const columns = row.map(({ text }, i) => Math.min(verdictColumns[i]!, 76 - textWidth(text)));
-    canvas.putRows(columns, 5 + y, [row]);
-  }
-  canvas.put(1, 10, alignText(nodeColumns, nodeHeader), 'dim');
-  canvas.putRows(nodeColumns, 11, nodes);
-  return {
-    picture: canvas.lines(),
-    panels: [
-      { kind: 'table', widths: [1, 7], rows: queues },
+  const nodes: TextTable = {
+    kind: 'table',
+    widths: [3, 3, 8, 6, 3, 8],
+    columns: nodeColumns,
+    header: nodeHeader,
+    rows: view.machines.map((machine) => buildNodeRow(machine, view)),
+  };
+  const { picture, panels } = showPanels(
+    [{ kind: 'table', widths: [1, 7], columns: [0, 6], rows: queues }],
+    [
       banner(title, needs),
-      { kind: 'table', widths: [4, 5, 5, 5, 4, 5, 6, 5, 4], header, rows: verdicts },
       {
         kind: 'table',
-        widths: [3, 3, 8, 6, 3, 8],
-        header: putNodeFirst(nodeHeader),
-        rows: nodes.map(omitBars).map(putNodeFirst),
+        widths: [4, 5, 5, 5, 4, 5, 6, 5, 4],
+        columns: verdictColumns,
+        capacity: view.machines.length,
+        gap: 0,
+        header,
+        rows: verdicts,
       },
     ],
-  };
+    [nodes],
+  );
+  return { picture, panels: panels.with(-1, { ...nodes, rows: nodes.rows.map(omitBars) }) };
 }
 
 /** A rejection ends the row with its reason, because later plugins don't run. */
@@ -130,18 +120,13 @@ function buildNodeRow(machine: Machine, view: ClusterView): Cell[] {
   const gib = used.memory / 2 ** 30;
   const marks = [gpu && '!gpu', old && '~old', cordoned && t('cordoned')].filter(Boolean);
   return [
-    zone,
     name,
+    zone,
     line(formatUsageBar(used.cpu / cpu), `${used.cpu}/${cpu}m`),
     line(formatUsageBar(gib / memory), `${Number(gib.toFixed(1))}/${memory}Gi`),
     ssd ? 'ssd' : 'hdd',
     span(marks.join(' '), 'warn'),
   ];
-}
-
-/** A panel's first column names its rows, so that is where the site finds a choice's target. */
-function putNodeFirst([zone, node, ...rest]: readonly Cell[]): Cell[] {
-  return [node!, zone!, ...rest];
 }
 
 /** On a phone, the usage bars would double the height of each row. */
