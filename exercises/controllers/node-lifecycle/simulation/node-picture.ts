@@ -35,6 +35,7 @@ export interface NodeSnapshot {
 }
 
 const columns = [0, 5, 10, 20, 29, 51];
+const stateWidth = 'PartialDisruption'.length;
 const headings = [
   msg('lifecycle::node'),
   msg('lifecycle::zone'),
@@ -55,11 +56,11 @@ export function drawNodes(snapshot: NodeSnapshot): Drawing {
   const stateLegend = [t('w1? not ready'), t('w1·20 evicted in 20 s'), t('2† terminating')];
   const rows = snapshot.nodes.map((node) => buildNodeRow(node, snapshot));
   const legend = [...kindLegend, ...stateLegend];
-  return showPanels(
-    [{ kind: 'table', widths: [3, 3, 6, 6, 6, 8], columns, header, rows, legend }],
-    [{ kind: 'cards', columns: [0, 38], cards: snapshot.zones.map(toCard) }],
-    [banner(t('pod::ready'), snapshot.workloads)],
-  );
+  return showPanels([
+    { kind: 'table', widths: [3, 3, 6, 6, 6, 8], columns, header, rows, legend },
+    { kind: 'cards', cards: snapshot.zones.map(toCard) },
+    banner(t('pod::ready'), snapshot.workloads),
+  ]);
 }
 
 function toCard({ name, state, rate }: ZoneView): Card {
@@ -69,7 +70,7 @@ function toCard({ name, state, rate }: ZoneView): Card {
       : t('NoExecute: one node per {seconds} s', { seconds: secondsPerNode(rate) });
   return {
     name: t('lifecycle::zone {name}', { name }),
-    facts: line(state, limit),
+    facts: line(state.padEnd(stateWidth), limit),
     tone: state === 'Normal' ? 'plain' : 'warn',
   };
 }
