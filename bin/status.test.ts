@@ -2,6 +2,7 @@
 // must agree with grading the files from scratch, everything that ever passed must be recoverable,
 // and no command may have replaced work without saving it and saying so.
 // STATUS_SEEDS selects other seeds, such as `7` or `1-100`.
+import type { Files } from '../learner/versions/file-content.ts';
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, expect, it, onTestFailed, vi } from 'vitest';
@@ -416,7 +417,7 @@ const views: ((pc: Computer, truth: Truth) => Promise<void>)[] = [
   },
 ];
 
-const formatSources = (sources: Sources | null | undefined) => sources && [...sources].join();
+const formatSources = (sources: Files | null | undefined) => sources && [...sources].join();
 
 function checkHistory(pc: Computer, model: Model, truth: Truth) {
   const workspace = getWorkspace(pc);

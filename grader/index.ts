@@ -13,7 +13,7 @@ export type { InterviewQuestion, InterviewQuestions } from './interview-question
 export { kitModule, kitTypes } from './kit-types.ts';
 export * from './lazy.ts';
 export { MachineFault } from './machine-fault.ts';
-export { maxFileBytes } from './max-file-size.ts';
+export { maxFileBytes, maxLoadedBytes } from './max-file-size.ts';
 export {
   formatRuleNumbers,
   formatRuleRange,
@@ -59,7 +59,14 @@ export type { Simulator } from './simulation/simulator.ts';
 export { fingerprintFile, fingerprintWithImports } from './solution/fingerprint.ts';
 export { toolFolders } from './solution/resolve-import.ts';
 export { SourceTree } from './solution/source-tree.ts';
-export { hashSolution, openSourceTree, readSources, type Sources } from './solution/sources.ts';
+export {
+  hashSolution,
+  openSourceTree,
+  readSolutionFiles,
+  readSources,
+  type SolutionFiles,
+  type Sources,
+} from './solution/sources.ts';
 export { getSuiteHash, suiteHashesPath } from './suite-hashes.ts';
 export { isEdited, parseDeclarations } from './syntax/declarations.ts';
 export { hasTraps, withTraps } from './traps/with-traps.ts';

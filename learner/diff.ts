@@ -5,6 +5,7 @@ import { UsageError } from '../platform/index.ts';
 import { decodeText, removeSourceLinks } from '../text/index.ts';
 import { t } from '../text/messages.ts';
 import { readSavedStub } from './saved-stub.ts';
+import { toCode } from './versions/file-content.ts';
 import { type Replacement, readLearnerFiles, selectChanges } from './versions/replace-files.ts';
 import type { ExerciseRef } from './versions/versions.ts';
 import { checkLearnerFile, learnerFile, type Workspace } from './workspace.ts';
@@ -45,9 +46,11 @@ export function diffWithText(
 export function diffReplacement(workspace: Workspace, { files }: Replacement): DiffLine[] {
   const current = readLearnerFiles(workspace, [...files.keys()]);
   return [...selectChanges(workspace, files)].flatMap(([file, after]) => {
-    const before = current.get(file) ?? Buffer.alloc(0);
-    const isTooLarge = Math.max(before.length, after.length) > maxFileBytes;
-    const lines = isTooLarge ? [] : diffTexts(decodeText(before), decodeText(after));
+    const before = current.get(file);
+    const isTooLarge = Math.max(before?.length ?? 0, after.length) > maxFileBytes;
+    const lines = isTooLarge
+      ? []
+      : diffTexts(decodeText(toCode(before)), decodeText(toCode(after)));
     return [{ kind: 'hunk-header' as const, text: file }, ...lines];
   });
 }

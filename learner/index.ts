@@ -201,7 +201,9 @@ export {
   countOwnLines,
   hasNewerStub,
   isStarted,
+  isTooLargeToLoad,
   isUntouched,
+  readLearnerText,
 } from './saved-stub.ts';
 export {
   completeClone,

@@ -1,7 +1,7 @@
 // Git, `undo` and the learner can put any version of a file in the workspace, so the stub that it
 // came from is derived from its content. The copy in `.course/stubs/` is only the first candidate.
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles } from '../exercises/index.ts';
 import {
@@ -14,8 +14,10 @@ import {
   serializeStubHistory,
   stubHistoryFile,
 } from '../exercises/stub-updates/index.ts';
+import { maxLoadedBytes } from '../grader/index.ts';
 import { UsageError } from '../platform/index.ts';
 import { t } from '../text/messages.ts';
+import { unlessMissing } from './disk/disk-errors.ts';
 import { replaceManagedFile } from './disk/replace-file.ts';
 import { readIfExists } from './disk/try-read.ts';
 import { learnerFile, savedStubPath, statePath, type Workspace } from './workspace.ts';
@@ -27,6 +29,17 @@ interface ExerciseFile {
   readonly file: string;
   /** The exercise's public directory. Without it, only the workspace's own stubs are known. */
   readonly dir?: string;
+}
+
+/** Returns whether the learner's file is too large to load into memory. */
+export function isTooLargeToLoad(workspace: Workspace, exercise: ExerciseFile): boolean {
+  return unlessMissing(() => statSync(learnerFile(workspace, exercise)).size, 0) > maxLoadedBytes;
+}
+
+/** Reads the learner's file. Returns null if it's missing, or too large to load. */
+export function readLearnerText(workspace: Workspace, exercise: ExerciseFile): string | null {
+  if (isTooLargeToLoad(workspace, exercise)) return null;
+  return readIfExists(learnerFile(workspace, exercise));
 }
 
 /**
@@ -50,7 +63,7 @@ export function readSavedStub(
         dir: workspace.dir,
       }),
     );
-  const text = readIfExists(learnerFile(workspace, exercise));
+  const text = readLearnerText(workspace, exercise);
   if (text === null || text.length > maxComparedLength) return Buffer.from(current);
   const origin = findOrigin(text, stubs);
   const isLeft =
@@ -60,14 +73,14 @@ export function readSavedStub(
 
 /** Counts the lines that the learner added to the stub or changed. Null if the file is missing or huge. */
 export function countOwnLines(workspace: Workspace, exercise: ExerciseFile): number | null {
-  const text = readIfExists(learnerFile(workspace, exercise));
+  const text = readLearnerText(workspace, exercise);
   if (text === null || text.length > maxComparedLength) return null;
   return countStudentLines(findOrigin(text, listKnownStubs(workspace, exercise)), text);
 }
 
 /** Returns whether the learner's file equals any version of its stub, ignoring formatting. */
 export function isUntouched(workspace: Workspace, exercise: ExerciseFile): boolean {
-  const text = readIfExists(learnerFile(workspace, exercise));
+  const text = readLearnerText(workspace, exercise);
   return text !== null && isStub(workspace, exercise, text);
 }
 

@@ -28,6 +28,7 @@ import {
   hasPassed,
   isReached,
   isStarted,
+  isTooLargeToLoad,
   keepBetterArchive,
   type LearnerSession,
   resolveSubmitterName,
@@ -80,10 +81,16 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
   const tree = openSourceTree(dir);
   const hashes = new Map(started.map(({ id, file }) => [id, hashSolution(tree, file)]));
   const records = await gradeAll(session, started);
+  // A huge file could get the whole archive rejected, and the other exercises with it.
+  const included = started.filter((exercise) => !isTooLargeToLoad(workspace, exercise));
   const parts: HandInPart[] = exercises
     .filter((exercise) => assignment || started.includes(exercise))
-    .map((exercise) => ({ exercise, record: records.get(exercise.id) ?? null }));
-  const files = started.flatMap(({ file }) => [file, ...readSources(dir, file).keys()]);
+    .map((exercise) => ({
+      exercise,
+      record: records.get(exercise.id) ?? null,
+      isIncluded: included.includes(exercise),
+    }));
+  const files = included.flatMap(({ file }) => [file, ...readSources(dir, file).keys()]);
   const now = new Date();
   const goals = reportGoals(session, assignment?.goals ?? []);
   const { text, translation, scores } = describeHandIn({

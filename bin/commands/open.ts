@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { getExerciseSteps } from '../../grader/index.ts';
 import {
   checkLearnerFile,
@@ -8,6 +7,7 @@ import {
   installIfNew,
   learnerFile,
   openInEditor,
+  readLearnerText,
   restoreEditor,
   setCurrent,
   setPlace,
@@ -39,6 +39,7 @@ export async function open(id: string | undefined, options: OpenOptions): Promis
   process.stdout.write(`${path}\n`);
   const current = await readCurrentProgress({ workspace, progress, catalog: [exercise] });
   const step = findOpenStep(current, exercise.id, getExerciseSteps(exercise));
-  const line = step && findLineToEdit(exercise.id, readFileSync(path, 'utf8'), null, step);
+  const line =
+    step && findLineToEdit(exercise.id, readLearnerText(workspace, exercise) ?? '', null, step);
   await handOverTerminal(() => openInEditor(editor, path, line ? { line } : undefined));
 }

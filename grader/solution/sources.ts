@@ -1,34 +1,50 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
+import { maxLoadedBytes } from '../max-file-size.ts';
 import { listEntries, SourceTree } from './source-tree.ts';
 import { SubmissionFolder } from './submission-folder.ts';
 
 /** The contents of learner files, by their path in the workspace, with forward slashes. */
 export type Sources = ReadonlyMap<string, Buffer>;
 
-/** Files that are too large to grade are still kept and handed in, up to this size. */
-const maxKeptBytes = 256 * 1024 * 1024;
+/** A solution's files. */
+export interface SolutionFiles {
+  readonly sources: Sources;
+  /** Why each of the others wasn't read, for example because it's too large. */
+  readonly problems: readonly string[];
+}
 
 /** Opens a workspace or an upload on disk. */
 export function openSourceTree(dir: string): SourceTree {
-  return new SourceTree(new SubmissionFolder(dir, maxKeptBytes));
+  return new SourceTree(new SubmissionFolder(dir, maxLoadedBytes));
 }
 
 /**
  * Returns the contents of a solution's files, starting with `file`. Omits unreadable ones. With
  * `overrides`, it returns what the solution would be if those files were written.
  */
-export function readSources(dir: string, file: string, overrides: Sources = new Map()): Sources {
-  const disk = new SubmissionFolder(dir, maxKeptBytes);
+export function readSources(dir: string, file: string, overrides?: Sources): Sources {
+  return readSolutionFiles(dir, file, overrides).sources;
+}
+
+/** Like `readSources`, but also reports what it omits. */
+export function readSolutionFiles(
+  dir: string,
+  file: string,
+  overrides: Sources = new Map(),
+): SolutionFiles {
+  const disk = new SubmissionFolder(dir, maxLoadedBytes);
   const tree = new SourceTree({
     list: (folder) => [...disk.list(folder), ...listEntries([...overrides.keys()], folder)],
     read: (path) => overrides.get(path) ?? disk.read(path),
   });
   const sources = new Map<string, Buffer>();
+  const problems: string[] = [];
   for (const [path, { content }] of tree.readSolution(file)) {
-    if (!(content instanceof Error)) sources.set(path, content);
+    if (content instanceof Error) problems.push(content.message);
+    else sources.set(path, content);
   }
-  return sources;
+  return { sources, problems };
 }
 
 /**

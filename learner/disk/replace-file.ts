@@ -1,6 +1,6 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { writeAtomically } from '../../platform/atomic-write.ts';
+import { type FileData, writeAtomically } from '../../platform/atomic-write.ts';
 import { ensureOwnedDir, getOwnerForNewFile } from './owner.ts';
 
 /**
@@ -16,9 +16,9 @@ export function replaceManagedFile(path: string, text: string): void {
  * Atomically writes a file, creating its directory if necessary. It leaves `<file>.<number>` alone,
  * which may be a learner's backup.
  */
-export function replaceFile(path: string, text: string | Uint8Array, { fsync = true } = {}): void {
+export function replaceFile(path: string, data: FileData, { fsync = true } = {}): void {
   ensureOwnedDir(dirname(path));
-  writeAtomically(path, text, { fsync, chown: getOwnerForNewFile(path) });
+  writeAtomically(path, data, { fsync, chown: getOwnerForNewFile(path) });
 }
 
 /** write-file-atomic names its temporary files `<file>.<number>`. */

@@ -7,7 +7,7 @@ import {
   type Grader,
   getExerciseSteps,
   type ResultRecord,
-  readSources,
+  readSolutionFiles,
   type Sources,
 } from '../../grader/index.ts';
 import { UsageError } from '../../platform/index.ts';
@@ -51,11 +51,13 @@ export async function gradeFiles(
   trigger?: GradingTrigger,
 ): Promise<WorkspaceRecord> {
   const { exercise, seed, signal } = request;
-  const sources = readSources(workspace.dir, exercise.file);
-  const inputHash = hashInputs(exercise, sources);
+  const files = readSolutionFiles(workspace.dir, exercise.file);
+  const { sources } = files;
+  const inputHash = hashInputs(exercise, files);
   const record = await grader.grade({ ...request, root: workspace.dir });
   // If a file was saved meanwhile, there's no telling which version the grader read.
-  if (inputHash !== hashInputs(exercise, readSources(workspace.dir, exercise.file))) return record;
+  if (inputHash !== hashInputs(exercise, readSolutionFiles(workspace.dir, exercise.file)))
+    return record;
   const isRepeatable = seed === undefined && !isGraderFailure(record);
   if (isStarted(workspace, exercise))
     trySaveVersion(
@@ -118,8 +120,9 @@ export function saveGrading(
  * graded, because the disk was full or an earlier release of the site graded them.
  */
 export function recallVerdict(workspace: Workspace, exercise: Exercise): ResultRecord | null {
-  const sources = readSources(workspace.dir, exercise.file);
-  const record = readVerdict(workspace, exercise, sources);
+  const files = readSolutionFiles(workspace.dir, exercise.file);
+  const { sources } = files;
+  const record = readVerdict(workspace, exercise, files);
   if (record && !isScoreSaved(workspace, exercise, sources, toScore(record)))
     trySaveVersion(workspace, exercise, sources, toScore(record));
   return record;

@@ -6,8 +6,8 @@ import {
   getSuiteHash,
   graderRevision,
   type ResultRecord,
-  readSources,
-  type Sources,
+  readSolutionFiles,
+  type SolutionFiles,
 } from '../../grader/index.ts';
 import { withDiskErrors } from '../disk/disk-errors.ts';
 import { replaceFile } from '../disk/replace-file.ts';
@@ -20,9 +20,11 @@ export interface WorkspaceRecord extends ResultRecord {
 }
 
 /** Hashes everything that decides a verdict: the grader, the code, the tests and their points. */
-export function hashInputs({ id, points }: Exercise, sources: Sources): string {
+export function hashInputs({ id, points }: Exercise, { sources, problems }: SolutionFiles): string {
   const hash = createHash('sha256');
-  hash.update(JSON.stringify([courseVersion, graderRevision, getSuiteHash(id), points]));
+  hash.update(
+    JSON.stringify([courseVersion, graderRevision, getSuiteHash(id), points, ...problems]),
+  );
   for (const [file, content] of sources) hash.update(`${file} ${content.length}\n`).update(content);
   return hash.digest('hex');
 }
@@ -40,11 +42,11 @@ export function saveVerdict(workspace: Workspace, record: WorkspaceRecord): void
 export function readVerdict(
   workspace: Workspace,
   exercise: Exercise,
-  sources?: Sources,
+  files?: SolutionFiles,
 ): ResultRecord | null {
   const record = readSavedRecord(verdictPath(workspace, exercise.id));
   if (record?.format !== 'course/result/v1') return null;
-  const inputHash = hashInputs(exercise, sources ?? readSources(workspace.dir, exercise.file));
+  const inputHash = hashInputs(exercise, files ?? readSolutionFiles(workspace.dir, exercise.file));
   return record.inputHash === inputHash ? record : null;
 }
 

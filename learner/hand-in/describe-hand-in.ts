@@ -23,6 +23,8 @@ import { assignmentMessages } from '../plan/wording.ts';
 export interface HandInPart {
   readonly exercise: Exercise;
   readonly record: ResultRecord | null;
+  /** Whether its file is in the archive. */
+  readonly isIncluded: boolean;
 }
 
 /** The information that goes into a submission's summary. */
@@ -74,10 +76,10 @@ export function warnOfLatePenalty(
 }
 
 function scorePart(
-  { exercise: { id, file }, record }: HandInPart,
+  { exercise: { id, file }, record, isIncluded }: HandInPart,
   scores: Scores | null,
 ): HandInScore {
-  if (!record) return { file, outcome: 'missing', points: null };
+  if (!record || !isIncluded) return { file, outcome: 'missing', points: null };
   if (record.problem) return { file, outcome: 'error', points: null };
   const points = getPoints(record, scores?.exercises.get(id));
   return { file, outcome: 'graded', points: points.worth > 0 ? points : null };
@@ -95,10 +97,10 @@ function formatHandIn(
   const due = assignment?.dueMs ?? null;
   const required =
     assignment && listRequiredExercises(assignment).map(({ exercise }) => exercise.id);
-  const formatStatus = ({ exercise: { id }, record }: HandInPart): string =>
-    !record && required && !required.includes(id)
+  const formatStatus = (part: HandInPart): string =>
+    !part.record && required && !required.includes(part.exercise.id)
       ? t('optional: not started')
-      : formatPartStatus(record, scores?.exercises.get(id));
+      : formatPartStatus(part, scores?.exercises.get(part.exercise.id));
   return [
     assignment ? t('{title}: your submission', { title: assignment.title }) : t('Your submission'),
     ...(from ? [formatSignature(from)] : []),
@@ -123,13 +125,13 @@ function formatHandIn(
   ].join('\n');
 }
 
-function formatPartStatus(record: ResultRecord | null, score: Score | undefined): string {
+function formatPartStatus({ record, isIncluded }: HandInPart, score: Score | undefined): string {
   if (!record) return t('missing: not started');
-  if (record.problem)
-    return t("included, but doesn't run: {reason}", {
-      reason: record.problem.message.split('\n')[0]!,
-    });
-  return formatEarnedPoints(getPoints(record, score));
+  if (!record.problem) return formatEarnedPoints(getPoints(record, score));
+  const reason = record.problem.message.split('\n')[0]!;
+  return isIncluded
+    ? t("included, but doesn't run: {reason}", { reason })
+    : t('left out: {reason}', { reason });
 }
 
 function formatDeadline(dueMs: number, now: Date): string {

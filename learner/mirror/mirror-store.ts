@@ -6,7 +6,8 @@ import { getUserDirectory } from '../../platform/index.ts';
 import { replaceManagedFile } from '../disk/replace-file.ts';
 import { tryList, tryParseJson, tryRead } from '../disk/try-read.ts';
 import { statePath } from '../state-path.ts';
-import { hashContent, journalFolder, listLogs, storeFolder } from '../versions/object-store.ts';
+import { hashContent } from '../versions/file-content.ts';
+import { journalFolder, listLogs, storeFolder } from '../versions/object-store.ts';
 
 // A mirror is named after a hash of its workspace's path, because the path is all that we know about
 // a deleted workspace. The mirrors of earlier workspaces at the same path have a suffix.

@@ -7,11 +7,17 @@ import {
   withWorkspaceLock,
 } from '../create-workspace.ts';
 import { createFile } from '../disk/create-file.ts';
-import { readIfExists } from '../disk/try-read.ts';
 import { findNewFiles } from '../new-files.ts';
-import { conflictPath, listKnownStubs, readCurrentStub, saveCurrentStubs } from '../saved-stub.ts';
+import {
+  conflictPath,
+  isTooLargeToLoad,
+  listKnownStubs,
+  readCurrentStub,
+  readLearnerText,
+  saveCurrentStubs,
+} from '../saved-stub.ts';
 import { replaceFiles } from '../versions/replace-files.ts';
-import { learnerFile, statePath, type Workspace } from '../workspace.ts';
+import { statePath, type Workspace } from '../workspace.ts';
 import { chooseUpdateStep, type UpdateStep } from './update-plan.ts';
 
 /** The planned or applied update of one exercise. */
@@ -48,8 +54,10 @@ export function updateWorkspace(workspace: Workspace, contents: CourseContents):
 }
 
 function planExercise(workspace: Workspace, exercise: WorkspaceExercise): ExerciseUpdate[] {
+  // A later update finds the file's stub from its content, once it's code again.
+  if (isTooLargeToLoad(workspace, exercise)) return [];
   const newStub = readCurrentStub(exercise);
-  const learnerText = readIfExists(learnerFile(workspace, exercise));
+  const learnerText = readLearnerText(workspace, exercise);
   if (newStub === null || learnerText === newStub) return [];
   const oldStub = findOrigin(learnerText ?? '', listKnownStubs(workspace, exercise));
   const step = chooseUpdateStep({ oldStub, learnerText, newStub });

@@ -8,6 +8,7 @@ import { joinItems, t } from '../../text/messages.ts';
 import { gradeFiles, recallVerdict } from '../grading/save-grading.ts';
 import { isStarted, isUntouched } from '../saved-stub.ts';
 import { learnerFile } from '../workspace.ts';
+import { toSources } from './file-content.ts';
 import { formatScore, rankScore } from './format-version.ts';
 import { gradeSources, type VersionScope } from './grade-version.ts';
 import { getVersionId, hashFiles, type Score } from './log.ts';
@@ -67,7 +68,7 @@ async function findRisk(
 ): Promise<Risk[]> {
   if (files.length === 0) return [];
   const unexpected = findUnexpected(replacement, files);
-  const loss = await findLoss(scope, exercise, replacement.files);
+  const loss = await findLoss(scope, exercise, toSources(replacement.files));
   if (!loss) return unexpected;
   const values = { files: joinItems(files), id: exercise.id, ...loss };
   const message = t('Replacing {files} takes {id} from {before} to {after}.', values);

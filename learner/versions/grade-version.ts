@@ -9,6 +9,7 @@ import { withDiskErrors } from '../disk/disk-errors.ts';
 import { ensureOwnedDir } from '../disk/owner.ts';
 import { isGraderFailure } from '../progress/exercise-progress.ts';
 import { statePath, type Workspace } from '../workspace.ts';
+import { toSources } from './file-content.ts';
 import type { Score } from './log.ts';
 import {
   isScoreCurrent,
@@ -46,7 +47,7 @@ async function regrade(
   version: Version,
 ): Promise<Score | undefined> {
   const sources = readVersion(scope.workspace, exercise, version);
-  const score = sources ? await gradeSources(scope, exercise, sources) : undefined;
+  const score = sources ? await gradeSources(scope, exercise, toSources(sources)) : undefined;
   // The learner hasn't used this version again, so it must keep its place in the log.
   const at = version.gradedAt! + 0.5;
   if (score) saveVersion(scope.workspace, exercise, sources!, { event: 'graded', score, at });

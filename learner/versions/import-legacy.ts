@@ -9,6 +9,7 @@ import { groupBy } from '../../platform/index.ts';
 import { replaceFile } from '../disk/replace-file.ts';
 import { tryList, tryParseJson, tryRead } from '../disk/try-read.ts';
 import { statePath } from '../state-path.ts';
+import { hashContent } from './file-content.ts';
 import {
   appendReplacement,
   appendVersion,
@@ -16,7 +17,7 @@ import {
   openVersionLog,
   SourcePathSchema,
 } from './log.ts';
-import { hashContent, isEntry, listLogs, ObjectStore, storeFolder } from './object-store.ts';
+import { isEntry, listLogs, ObjectStore, storeFolder } from './object-store.ts';
 
 const ExerciseIdSchema = v.pipe(v.string(), v.regex(/^[\w-]+\/[\w-]+$/));
 

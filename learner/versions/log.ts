@@ -2,11 +2,12 @@
 // files were at some time. Everything else, such as the last passing version or what `undo` does
 // next, is derived from them.
 import * as v from 'valibot';
-import { type Sources, toolFolders } from '../../grader/index.ts';
+import { toolFolders } from '../../grader/index.ts';
 import { tryParseJson } from '../disk/try-read.ts';
 import { getMirrorDir } from '../mirror/mirror-store.ts';
 import { statePath } from '../state-path.ts';
-import { hashContent, isEntry, journalFolder, ObjectStore } from './object-store.ts';
+import { type FileContent, type Files, hashContent, toCode } from './file-content.ts';
+import { isEntry, journalFolder, ObjectStore } from './object-store.ts';
 
 /** A workspace may come from someone else, so restoring must only ever write its own code. */
 export const SourcePathSchema = v.pipe(
@@ -84,8 +85,8 @@ export class Log<Entry extends { readonly at: number }> {
   }
 
   /** Returns null if one of the files is missing or damaged. */
-  readFiles(hashes: FileHashes): Sources | null {
-    const files = new Map<string, Buffer>();
+  readFiles(hashes: FileHashes): Files | null {
+    const files = new Map<string, FileContent>();
     for (const [file, hash] of Object.entries(hashes)) {
       const content = this.readObject(hash);
       if (!content) return null;
@@ -95,7 +96,7 @@ export class Log<Entry extends { readonly at: number }> {
   }
 
   /** Adds an entry and the files that it refers to. Returns its name. */
-  append(entry: Entry, files: Sources, options: { label: string; fsync: boolean }): string {
+  append(entry: Entry, files: Files, options: { label: string; fsync: boolean }): string {
     for (const content of files.values()) this.store.add(content, { fsync: options.fsync });
     return this.store.add(Buffer.from(JSON.stringify(entry)), options);
   }
@@ -103,7 +104,7 @@ export class Log<Entry extends { readonly at: number }> {
   private readEntry(name: string): Named<Entry> | null {
     const path = this.store.pathOf(name);
     if (!parsedEntries.has(path)) {
-      const entry = tryParseJson(this.schema, this.readObject(name)?.toString());
+      const entry = tryParseJson(this.schema, toCode(this.readObject(name)).toString());
       if (!entry) return null;
       parsedEntries.set(path, { ...entry, name });
     }
@@ -111,7 +112,7 @@ export class Log<Entry extends { readonly at: number }> {
   }
 
   /** The mirror has the same objects, so it provides any that are damaged here. */
-  private readObject(name: string): Buffer | null {
+  private readObject(name: string): FileContent | null {
     const content = this.store.read(name);
     const mirror = content ? undefined : getMirrorDir(this.dir);
     return mirror === undefined ? content : new ObjectStore(mirror, this.name).read(name);
@@ -131,7 +132,7 @@ export function openJournal(dir: string): Log<JournalEntry> {
 /** Adds an entry for these files to an exercise's log. */
 export function appendVersion(
   log: Log<VersionEntry>,
-  sources: Sources,
+  sources: Files,
   entry: Omit<VersionEntry, 'format' | 'files' | 'bytes'>,
 ): void {
   const { at, event, score, gradedBy, onSave } = entry;
@@ -150,7 +151,7 @@ export function appendVersion(
 /** Adds an entry to the journal, with the contents that it replaces. Returns its name. */
 export function appendReplacement(
   journal: Log<JournalEntry>,
-  replaced: Sources,
+  replaced: Files,
   entry: Omit<JournalEntry, 'format' | 'before'>,
 ): string {
   const before = hashFiles(replaced);
@@ -169,7 +170,7 @@ export function getVersionId(files: FileHashes): string {
   return hashContent(JSON.stringify(Object.entries(files).sort())).slice(0, 16);
 }
 
-export function hashFiles(sources: Sources): FileHashes {
+export function hashFiles(sources: Files): FileHashes {
   return Object.fromEntries([...sources].map(([file, content]) => [file, hashContent(content)]));
 }
 

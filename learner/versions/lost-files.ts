@@ -1,10 +1,11 @@
 // Work can disappear from a workspace that still exists: `rm -rf *` spares `.course/`, and a new
 // clone or an old backup has stubs and early drafts in the place of later work.
 import { existsSync } from 'node:fs';
-import { readSources, type Sources } from '../../grader/index.ts';
+import { readSources } from '../../grader/index.ts';
 import { plural } from '../../text/messages.ts';
 import { isStarted } from '../saved-stub.ts';
 import { learnerFile, quotePath, type Workspace } from '../workspace.ts';
+import { type FileContent, type Files, toSources } from './file-content.ts';
 import { rankScore } from './format-version.ts';
 import { hashFiles } from './log.ts';
 import { type Replacement, readLearnerFiles, selectChanges } from './replace-files.ts';
@@ -92,7 +93,7 @@ export function describeLostFiles(
 function findLostWork(
   workspace: Workspace,
   history: History,
-): { sources: Sources; isBetter: boolean } {
+): { sources: Files; isBetter: boolean } {
   const { exercise, versions } = history;
   const currentId = getCurrentId(workspace, exercise);
   const current = versions.find(({ id }) => id === currentId);
@@ -112,13 +113,15 @@ function supersedes(version: Version, current: Version): boolean {
   return isLater && rankScore(version.score) >= rankScore(current.score);
 }
 
-function findMissingImports(workspace: Workspace, { exercise, versions }: History): Sources {
+function findMissingImports(workspace: Workspace, { exercise, versions }: History): Files {
   const missing = versions
     .filter(({ files }) => Object.keys(files).some((file) => isMissing(workspace, file)))
     .reverse()
     .flatMap((version) => [...(readVersion(workspace, exercise, version) ?? [])])
     .filter(([file]) => isMissing(workspace, file));
-  return readSources(workspace.dir, exercise.file, new Map(missing));
+  const saved = new Map(missing);
+  const needed = readSources(workspace.dir, exercise.file, toSources(saved));
+  return new Map([...saved].filter(([file]) => needed.has(file)));
 }
 
 /** Returns whether a file is missing, or was written before `content` was. */
@@ -126,9 +129,9 @@ function isOutdated(
   workspace: Workspace,
   versions: readonly Version[],
   file: string,
-  content: Buffer,
+  content: FileContent,
 ): boolean {
-  const getCreatedAt = (sources: Sources): number => {
+  const getCreatedAt = (sources: Files): number => {
     const hash = hashFiles(sources)[file];
     const matches = versions.filter(({ files }) => files[file] === hash);
     return Math.min(...matches.map(({ createdAt }) => createdAt));

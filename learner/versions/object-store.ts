@@ -4,21 +4,16 @@
 //
 // An object is either the bytes of a learner's file or, if its name has a label, a log entry in
 // JSON. Names have no extension, so that formatters leave the files alone.
-import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { unlessMissing } from '../disk/disk-errors.ts';
 import { replaceFile } from '../disk/replace-file.ts';
+import { type FileContent, hashContent, hashLength, readContent } from './file-content.ts';
 
 export const storeFolder = 'versions';
 export const journalFolder = 'journal';
 
-const hashLength = 32;
 const objectName = new RegExp(`^([\\w.]+\\.)?[0-9a-f]{${hashLength}}$`);
-
-export function hashContent(content: Uint8Array | string): string {
-  return createHash('sha256').update(content).digest('hex').slice(0, hashLength);
-}
 
 export function isEntry(name: string): boolean {
   return name.includes('.');
@@ -52,14 +47,14 @@ export class ObjectStore {
   }
 
   /** Returns null if the object is missing or damaged. */
-  read(name: string): Buffer | null {
+  read(name: string): FileContent | null {
     if (!objectName.test(name)) return null;
-    const content = unlessMissing(() => readFileSync(this.pathOf(name)), null);
+    const content = unlessMissing(() => readContent(this.pathOf(name)), null);
     return content && name.endsWith(hashContent(content)) ? content : null;
   }
 
   /** Returns the object's name. `fsync` is slow, so it's only for what must survive a power cut. */
-  add(content: Buffer, { label, fsync }: { label?: string; fsync: boolean }): string {
+  add(content: FileContent, { label, fsync }: { label?: string; fsync: boolean }): string {
     const name = label ? `${label}.${hashContent(content)}` : hashContent(content);
     if (!this.read(name)) replaceFile(this.pathOf(name), content, { fsync });
     return name;

@@ -1,11 +1,13 @@
-import { readFileSync } from 'node:fs';
-import { readSources, type Sources } from '../../grader/index.ts';
+import { readSources } from '../../grader/index.ts';
+import { UsageError } from '../../platform/index.ts';
+import { t } from '../../text/messages.ts';
 import { unlessMissing } from '../disk/disk-errors.ts';
 import { replaceFile } from '../disk/replace-file.ts';
 import { withStateLock } from '../disk/state-lock.ts';
 import { syncMirror } from '../mirror/sync-mirror.ts';
 import { isStarted, readSavedStub } from '../saved-stub.ts';
 import { learnerFile, type Workspace } from '../workspace.ts';
+import { type Files, hashContent, readContent } from './file-content.ts';
 import {
   appendReplacement,
   getNextTime,
@@ -13,13 +15,13 @@ import {
   type JournalEntry,
   openJournal,
 } from './log.ts';
-import { hashContent } from './object-store.ts';
+import type { ObjectStore } from './object-store.ts';
 import { type ExerciseRef, saveVersion } from './versions.ts';
 
 /** A plan to write some of a learner's files. `findRisks` decides whether to ask about it first. */
 export interface Replacement {
   readonly exercise: ExerciseRef;
-  readonly files: Sources;
+  readonly files: Files;
   readonly reason: JournalEntry['reason'];
   /** The files whose present contents the learner expects to lose. */
   readonly expected: readonly string[];
@@ -38,7 +40,7 @@ export interface ReplacedFile {
 export function planReset(
   workspace: Workspace,
   exercise: ExerciseRef,
-  files: Sources = new Map([[exercise.file, readSavedStub(workspace, exercise)]]),
+  files: Files = new Map([[exercise.file, readSavedStub(workspace, exercise)]]),
 ): Replacement {
   return { exercise, files, reason: 'reset', expected: [exercise.file] };
 }
@@ -65,7 +67,7 @@ export function replaceFiles(workspace: Workspace, replacement: Replacement): Re
       };
       appendReplacement(journal, before, { at: getNextTime(journal.read()), ...entry });
     };
-    for (const content of before.values()) journal.store.add(content, { fsync: true });
+    backUp(journal.store, before);
     if (before.size > 0) saveCurrent(workspace, exercise, 'replaced');
     // After a crash between the journal and the files, `undo` must still find what it's meant to
     // restore. So it's recorded last, and everything else first.
@@ -81,20 +83,34 @@ export function replaceFiles(workspace: Workspace, replacement: Replacement): Re
   });
 }
 
+/** A large file is hashed and copied in two passes, between which a program may write to it. */
+function backUp(store: ObjectStore, files: Files): void {
+  for (const [file, content] of files) {
+    const name = store.add(content, { fsync: true });
+    if (store.read(name)) continue;
+    store.remove([name]);
+    throw new UsageError(
+      t("{file} changed while it was being backed up, so it wasn't replaced.", { file }),
+      t("Stop the program that's writing to it, then try again."),
+    );
+  }
+}
+
 /** Returns those of `files` that differ from the workspace's. */
-export function selectChanges(workspace: Workspace, files: Sources): Sources {
+export function selectChanges(workspace: Workspace, files: Files): Files {
   return omitUnchanged(files, readLearnerFiles(workspace, [...files.keys()]));
 }
 
-function omitUnchanged(files: Sources, current: Sources): Sources {
-  return new Map([...files].filter(([file, content]) => !current.get(file)?.equals(content)));
+function omitUnchanged(files: Files, current: Files): Files {
+  const hashes = hashFiles(current);
+  return new Map([...files].filter(([file, content]) => hashes[file] !== hashContent(content)));
 }
 
 /** Reads those of the workspace's files that exist. */
-export function readLearnerFiles(workspace: Workspace, files: readonly string[]): Sources {
+export function readLearnerFiles(workspace: Workspace, files: readonly string[]): Files {
   return new Map(
     files.flatMap((file) => {
-      const content = unlessMissing(() => readFileSync(learnerFile(workspace, { file })), null);
+      const content = unlessMissing(() => readContent(learnerFile(workspace, { file })), null);
       return content ? [[file, content] as const] : [];
     }),
   );

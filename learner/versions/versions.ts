@@ -5,7 +5,6 @@ import {
   graderRevision,
   type ResultRecord,
   readSources,
-  type Sources,
 } from '../../grader/index.ts';
 import { groupBy, UsageError } from '../../platform/index.ts';
 import { t } from '../../text/messages.ts';
@@ -13,6 +12,7 @@ import { withStateLock } from '../disk/state-lock.ts';
 import { syncMirror } from '../mirror/sync-mirror.ts';
 import { isStub } from '../saved-stub.ts';
 import { describeEarlierWorkspace, type Workspace } from '../workspace.ts';
+import { type Files, toCode } from './file-content.ts';
 import {
   appendVersion,
   type FileHashes,
@@ -58,7 +58,7 @@ export function listVersions(workspace: Workspace, exercise: ExerciseRef): Versi
   // Earlier releases backed up stubs too.
   const isWork = ({ score, files }: Version): boolean =>
     score !== undefined ||
-    !isStub(workspace, exercise, log.readFiles(files)?.get(exercise.file)?.toString() ?? '');
+    !isStub(workspace, exercise, toCode(log.readFiles(files)?.get(exercise.file)).toString());
   return [...groupBy(log.read(), ({ files }) => getVersionId(files))]
     .map(([id, entries]) => toVersion(id, entries))
     .filter(isWork)
@@ -84,7 +84,7 @@ export function readVersion(
   { dir }: Workspace,
   exercise: ExerciseRef,
   { files }: Version,
-): Sources | null {
+): Files | null {
   return openVersionLog(dir, exercise.id).readFiles(files);
 }
 
@@ -118,7 +118,7 @@ export function requireVersion(
   workspace: Workspace,
   exercise: ExerciseRef,
   selector: string,
-): Version & { sources: Sources } {
+): Version & { sources: Files } {
   // If an upgrade fails them all, the last one that passed is still the best place to start.
   const version =
     findVersion(workspace, exercise, selector) ??
@@ -142,7 +142,7 @@ export function requireVersion(
 export function saveVersion(
   { dir }: Workspace,
   exercise: ExerciseRef,
-  sources: Sources,
+  sources: Files,
   {
     event,
     score,
@@ -177,7 +177,7 @@ export function saveVersion(
 export function isScoreSaved(
   { dir }: Workspace,
   exercise: ExerciseRef,
-  sources: Sources,
+  sources: Files,
   score: Score,
 ): boolean {
   const label = getVersionLabel(hashFiles(sources), score);

@@ -1,5 +1,10 @@
 import type { Exercise } from '../../exercises/index.ts';
-import { findTypeErrors, type ResultRecord, readSources, withTraps } from '../../grader/index.ts';
+import {
+  findTypeErrors,
+  type ResultRecord,
+  readSolutionFiles,
+  withTraps,
+} from '../../grader/index.ts';
 import type { LearnerSession } from '../../learner/index.ts';
 
 /** Returns the type errors in a learner's file and its imports. See `ResultRecord.typeErrors`. */
@@ -19,7 +24,11 @@ export function startTypeCheck(
   exercises: readonly Exercise[],
 ): (exercise: Exercise) => TypeCheck {
   const solutions = new Map(
-    exercises.map(({ file }) => [file, [...readSources(workspace.dir, file).keys()]]),
+    exercises.map(({ file }) => {
+      const { sources, problems } = readSolutionFiles(workspace.dir, file);
+      // The compiler follows imports, so it would load a file of any size.
+      return [file, problems.length > 0 ? [] : [...sources.keys()]];
+    }),
   );
   const pendingErrors = findTypeErrors(workspace.dir, [...new Set([...solutions.values()].flat())]);
   // If grading throws, nothing awaits this promise, so avoid an unhandled rejection.
@@ -27,7 +36,7 @@ export function startTypeCheck(
   return ({ file }) =>
     async () => {
       const checked = await pendingErrors;
-      if (!checked?.has(file)) return null;
+      if (!checked?.has(file) || solutions.get(file)!.length === 0) return null;
       return solutions.get(file)!.flatMap((each) => checked.get(each) ?? []);
     };
 }

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   checkWorkspaceExists,
@@ -15,6 +14,7 @@ import {
   planScaffoldUpdate,
   planUndo,
   planUpdate,
+  readLearnerText,
   replaceFiles,
 } from '../../learner/index.ts';
 import { measureBuilt, renderBuiltPage, saveBuiltPage } from '../built/built-page.ts';
@@ -38,12 +38,7 @@ export function createWorkspacePort(context: LearnerContext): WorkspacePort {
     fileOf: (id) => learnerFile(workspace(), context.exercise(id)),
     pathOf: (file) => join(context.path, ...file.split('/')),
     lineToEdit: (id, name, step) =>
-      findLineToEdit(
-        id,
-        readFileSync(learnerFile(workspace(), context.exercise(id)), 'utf8'),
-        name,
-        step,
-      ),
+      findLineToEdit(id, readLearnerText(workspace(), context.exercise(id)) ?? '', name, step),
     isUntouched: (id) => isUntouched(workspace(), context.exercise(id)),
     diff: (id, against) => {
       const exercise = context.exercise(id);
