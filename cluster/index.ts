@@ -12,9 +12,10 @@ import type { AreaReport, CheckClusterOptions } from './conformance/check-cluste
 import type { FreshCluster } from './conformance/fresh-cluster.ts';
 import type { LiveCluster } from './daemon/control/cluster-view.ts';
 import type { PodReport } from './daemon/examine-pods.ts';
+import type { DaemonOptions } from './daemon/main.ts';
 import type { LogReader } from './daemon/read-logs.ts';
 import type { RunningCluster } from './daemon/running-cluster.ts';
-import type { StartClusterOptions, StartedCluster } from './daemon/start-cluster.ts';
+import type { StartedCluster } from './daemon/start-cluster.ts';
 import type { ThrowawayCluster } from './daemon/throwaway-cluster.ts';
 import type { DiagnosisOptions, DiagnosisReport } from './diagnosis/diagnose-parts.ts';
 import type { DiagnosisCheck } from './diagnosis/diagnosis-cluster.ts';
@@ -128,7 +129,7 @@ export async function connectCluster(workspace: string): Promise<LiveCluster | u
  * Starts a workspace's cluster in the background unless it's already running. Resolves once it
  * responds.
  */
-export async function startCluster(request: StartClusterOptions): Promise<StartedCluster> {
+export async function startCluster(request: DaemonOptions): Promise<StartedCluster> {
   requireUnix();
   return (await import('./daemon/start-cluster.ts')).startInBackground(request);
 }

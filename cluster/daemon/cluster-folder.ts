@@ -95,10 +95,16 @@ export class ClusterFolder {
   }
 
   /**
-   * The lock file, which identifies the process that is starting, running or stopping the cluster.
+   * The lock file, which identifies the process that is starting, running, stopping or deleting the
+   * cluster.
    */
   get lockFile(): string {
     return join(this.path, 'claim');
+  }
+
+  /** A marker file that exists from the moment the cluster counts as deleted until its files are. */
+  get deletionMarker(): string {
+    return join(this.path, 'deleting');
   }
 
   /**

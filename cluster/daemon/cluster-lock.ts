@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import { MachineFault } from '../../grader/index.ts';
 import type { ClusterFolder } from './cluster-folder.ts';
 import { acknowledgeFileSignal, readFileSignals } from './file-signal.ts';
@@ -7,7 +7,7 @@ import { readLockFile, writeLockFile } from './lock-file.ts';
 import { createRunFolder } from './run-folder.ts';
 import { removeRunFolder } from './running-record.ts';
 
-/** The exclusive right to run a workspace's cluster. Two processes would corrupt its state. */
+/** The exclusive right to run or delete a workspace's cluster. Two processes would corrupt its state. */
 export interface ClusterLock {
   /** The directory for sockets and Pod files. */
   readonly runFolder: string;
@@ -30,11 +30,24 @@ const pollIntervalMs = 1000;
  */
 export async function acquireClusterLock(folder: ClusterFolder): Promise<ClusterLock> {
   if (await findLockHolder(folder)) throw lockHeldError();
-  rmSync(folder.running, { force: true });
   const runFolder = await createRunFolder();
-  if (writeLockFile(folder, runFolder)) return monitorLock(folder, runFolder);
-  removeRunFolder(runFolder);
-  throw lockHeldError();
+  if (!writeLockFile(folder, runFolder)) {
+    removeRunFolder(runFolder);
+    throw lockHeldError();
+  }
+  rmSync(folder.running, { force: true });
+  return monitorLock(folder, runFolder);
+}
+
+/** Changes a stopped cluster's files, so that no daemon can start meanwhile. Keep `action` short. */
+export async function withClusterLock(folder: ClusterFolder, action: () => void): Promise<void> {
+  mkdirSync(folder.path, { recursive: true, mode: 0o700 });
+  const lock = await acquireClusterLock(folder);
+  try {
+    action();
+  } finally {
+    lock.release();
+  }
 }
 
 function monitorLock(folder: ClusterFolder, runFolder: string): ClusterLock {
@@ -68,7 +81,7 @@ function pollLock(folder: ClusterFolder, text: string | undefined, lock: Cluster
 
 function lockHeldError(): MachineFault {
   return new MachineFault(
-    'Another command is starting or stopping your cluster right now.',
-    'Try again in a few seconds: npx course cluster up',
+    'Another command is starting, stopping or deleting your cluster right now.',
+    'Try again in a few seconds.',
   );
 }

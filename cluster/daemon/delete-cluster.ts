@@ -1,11 +1,13 @@
-import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { removeTree } from '../../platform/index.ts';
 import { createDeadEndKubeconfig } from '../servers/certificates/dead-end.ts';
 import { replaceFile } from '../supervisor/store/replace-file.ts';
 import { releaseNetwork } from './choose-network.ts';
 import { ClusterFolder } from './cluster-folder.ts';
-import { getThrowawayLink, isCheckRoot } from './throwaway-info.ts';
+import { withClusterLock } from './cluster-lock.ts';
+import { getThrowawayLink, isCheckRoot, removeThrowawayInfo } from './throwaway-info.ts';
+import { emptyTrash, moveToTrash } from './trash.ts';
 
 const deletedMessages = {
   own: 'This cluster was deleted. To create a new one, run: npx course cluster up',
@@ -14,16 +16,43 @@ const deletedMessages = {
 };
 
 /**
- * Deletes a stopped cluster's files. Its kubeconfigs are replaced with placeholders that tell any
- * open shells what happened.
+ * Deletes a stopped cluster's files. Throws MachineFault if another command has started it again.
+ * Only the quick part needs the lock, so a new cluster can start while a large volume is removed.
  */
-export function deleteCluster(root: string): void {
-  const { path, kubeconfig, realKubeconfig } = new ClusterFolder(root);
-  deleteAllBut(path, [
-    ...invalidateKubeconfig(kubeconfig, deletedMessages.own),
-    ...invalidateKubeconfig(realKubeconfig, deletedMessages.real),
-  ]);
+export async function deleteCluster(root: string): Promise<void> {
+  const folder = new ClusterFolder(root);
+  if (!existsSync(folder.path)) return;
+  await withClusterLock(folder, () => discardCluster(folder));
+  emptyTrash(folder.path);
+}
+
+/**
+ * Moves a cluster's files to the trash. Its kubeconfigs are replaced with placeholders that tell any
+ * open shells what happened. The caller must hold the lock.
+ */
+export function discardCluster(folder: ClusterFolder, spared: readonly string[] = []): void {
+  const { path, deletionMarker } = folder;
+  writeFileSync(deletionMarker, '');
+  const kept = [
+    ...invalidateKubeconfig(folder.kubeconfig, deletedMessages.own),
+    ...invalidateKubeconfig(folder.realKubeconfig, deletedMessages.real),
+    ...spared,
+    deletionMarker,
+    folder.lockFile,
+    // Removing a ping would answer it, and its sender would take this process for a daemon.
+    join(path, 'knock'),
+  ];
+  for (const each of listAllBut(path, kept)) moveToTrash(each);
   releaseNetwork(path);
+  rmSync(deletionMarker);
+}
+
+/** Completes a deletion that was killed halfway. The caller must hold the lock. */
+export function resumeDeletion(folder: ClusterFolder): void {
+  if (!existsSync(folder.deletionMarker)) return;
+  // The new cluster's daemon is already writing to the log.
+  discardCluster(folder, [folder.log]);
+  emptyTrash(folder.path);
 }
 
 /**
@@ -32,12 +61,17 @@ export function deleteCluster(root: string): void {
  */
 export function deleteThrowaway(root: string): void {
   const { path, kubeconfig, realKubeconfig } = new ClusterFolder(root);
+  // This goes first, so that a goal never continues on a cluster that's half deleted.
+  removeThrowawayInfo(root);
   rmSync(getThrowawayLink(root), { force: true });
   const kept = [kubeconfig, realKubeconfig].flatMap((file) =>
     invalidateKubeconfig(file, deletedMessages.throwaway),
   );
-  deleteAllBut(root, isCheckRoot(root) ? [] : kept);
   releaseNetwork(path);
+  if (isCheckRoot(root)) removeTree(root);
+  if (!existsSync(root)) return;
+  // The next goal can reuse these paths while the old files are still being removed.
+  for (const each of listAllBut(root, kept).map(moveToTrash)) removeTree(each);
 }
 
 /**
@@ -50,10 +84,9 @@ function invalidateKubeconfig(kubeconfig: string, message: string): string[] {
   return [kubeconfig];
 }
 
-function deleteAllBut(path: string, kept: readonly string[]): void {
-  if (kept.some((file) => file.startsWith(path + sep))) {
-    for (const name of readdirSync(path)) deleteAllBut(join(path, name), kept);
-  } else if (!kept.includes(path)) {
-    removeTree(path);
-  }
+/** Lists the paths to delete so that only `kept` remains under `path`. */
+function listAllBut(path: string, kept: readonly string[]): string[] {
+  if (kept.some((file) => file.startsWith(path + sep)))
+    return readdirSync(path).flatMap((name) => listAllBut(join(path, name), kept));
+  return kept.includes(path) ? [] : [path];
 }

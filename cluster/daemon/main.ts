@@ -10,9 +10,11 @@ import { checkLoopback } from './check-loopback.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { acquireClusterLock, type ClusterLock } from './cluster-lock.ts';
 import { ControlServer } from './control/control-server.ts';
-import { deleteThrowaway } from './delete-cluster.ts';
+import { deleteThrowaway, resumeDeletion } from './delete-cluster.ts';
 import { isAbandoned, isResumable } from './is-abandoned.ts';
 import { type OpenCluster, type OpenClusterOptions, openCluster } from './open-cluster.ts';
+import { type PreparedSettings, prepareSettings } from './prepare-settings.ts';
+import { createPrivateFolder } from './private-folder.ts';
 import { getControlSocketPath, type RunningRecord, writeRunningRecord } from './running-record.ts';
 import { type SerializedStartError, serializeStartError } from './start-error.ts';
 import { updateKubeconfig } from './update-kubeconfig.ts';
@@ -26,6 +28,8 @@ export interface DaemonOptions {
   readonly own: readonly string[];
   /** The exercises in `own` that the learner asked for by name, whether or not they pass. */
   readonly pinned?: readonly string[];
+  /** The number of nodes, if the cluster is new. */
+  readonly nodes?: number;
   /** The port on which to listen for debuggers. */
   readonly debugPort?: number;
 }
@@ -38,26 +42,60 @@ export type DaemonStartResult =
 type Hooks = Pick<OpenClusterOptions, 'grade'>;
 type StartOptions = DaemonOptions & Hooks & Pick<OpenClusterOptions, 'candidates'>;
 
-async function start(options: StartOptions): Promise<DaemonStartResult> {
+/** Runs under the lock. Returns the cluster's settings and any warnings. */
+type LoadSettings = (folder: ClusterFolder) => PreparedSettings;
+
+async function start(options: StartOptions, load: LoadSettings): Promise<DaemonStartResult> {
   await checkLoopback();
   const folder = new ClusterFolder(options.root);
   const lock = await acquireClusterLock(folder);
   try {
-    return await startWithLock(options, folder, lock);
+    resumeDeletion(folder);
+    return await Promise.race([
+      rejectOnStop(lock),
+      startWithLock(options, folder, lock, load(folder)),
+    ]);
   } catch (error) {
     lock.release();
     throw error;
   }
 }
 
+/** Covers the start, after which `serveUntilShutdown` takes over. */
+function rejectOnStop(lock: ClusterLock): Promise<never> {
+  return new Promise((_, reject) => {
+    lock.onStop = () =>
+      reject(
+        new MachineFault(
+          'Another command stopped your cluster while it was starting.',
+          'To start it again, run: npx course cluster up',
+        ),
+      );
+  });
+}
+
+function prepareFolder(folder: ClusterFolder, nodes: number | undefined): PreparedSettings {
+  const warning = createPrivateFolder(folder.path, [folder.disk, folder.nodes]);
+  const { settings, remarks } = prepareSettings(folder, nodes, Date.now());
+  folder.saveSettings(settings);
+  return { settings, remarks: warning ? [warning, ...remarks] : remarks };
+}
+
+/** A restart must not bring back a cluster that was deleted after its crash. */
+function requireSettings(folder: ClusterFolder): PreparedSettings {
+  const settings = folder.readSettings();
+  if (!settings) throw new Error("The cluster wasn't restarted, because its settings are gone.");
+  return { settings, remarks: [] };
+}
+
 async function startWithLock(
-  { root, debugPort, ...parts }: StartOptions,
+  { root, debugPort, nodes: _, ...parts }: StartOptions,
   folder: ClusterFolder,
   lock: ClusterLock,
+  { settings, remarks }: PreparedSettings,
 ): Promise<DaemonStartResult> {
   const { runFolder } = lock;
   const build = readBuildStamp(courseRoot)?.id;
-  const settings = folder.readSettings()!;
   const debugServer = debugPort === undefined ? undefined : await openDebugPort(debugPort);
   const cluster = await openCluster({ folder, settings, root, runFolder, debugServer, ...parts });
   const isolation = findIsolation();
@@ -79,7 +117,7 @@ async function startWithLock(
   folder.saveSettings({ ...settings, ports });
   await updateKubeconfig(folder, settings, record.apiserver);
   await serveUntilShutdown(cluster, root, record, lock);
-  return { running: record, remarks: cluster.remarks };
+  return { running: record, remarks: [...remarks, ...cluster.remarks] };
 }
 
 async function openDebugPort(port: number): Promise<DebugPort> {
@@ -144,7 +182,9 @@ export function runDaemon(hooks: Hooks): void {
 
   if (process.send)
     process.once('message', async (options: DaemonOptions) => {
-      const result = await start({ ...options, ...hooks }).catch(serializeStartError);
+      const result = await start({ ...options, ...hooks }, (folder) =>
+        prepareFolder(folder, options.nodes),
+      ).catch(serializeStartError);
       process.send!(result, () => {
         // The parent may have been killed. The cluster keeps running regardless.
         if (process.connected) process.disconnect();
@@ -157,14 +197,17 @@ export function runDaemon(hooks: Hooks): void {
 /** Restarts after a crash, when there's no parent to send the options. */
 async function restartAfterCrash(hooks: Hooks): Promise<void> {
   const [, , root = '', debugPortArg, ...pinned] = process.argv;
-  const result = await start({
-    ...hooks,
-    root,
-    own: pinned,
-    pinned,
-    candidates: new ClusterFolder(root).readOwnParts(),
-    ...(debugPortArg && { debugPort: Number(debugPortArg) }),
-  }).catch(serializeStartError);
+  const result = await start(
+    {
+      ...hooks,
+      root,
+      own: pinned,
+      pinned,
+      candidates: new ClusterFolder(root).readOwnParts(),
+      ...(debugPortArg && { debugPort: Number(debugPortArg) }),
+    },
+    requireSettings,
+  ).catch(serializeStartError);
   if (!('problem' in result)) return;
   console.error(result.problem);
   process.exit(0);

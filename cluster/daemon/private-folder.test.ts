@@ -1,19 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import {
-  chmodSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { chmodSync, mkdirSync, readdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { asUnprivilegedUser } from '../../learner/testing/unprivileged-user.ts';
 import { createTempDir } from '../../test/support/create-temp-dir.ts';
-import { deleteCluster, deleteThrowaway } from './delete-cluster.ts';
+import { ClusterFolder } from './cluster-folder.ts';
+import { deleteThrowaway, discardCluster } from './delete-cluster.ts';
 import { createPrivateFolder } from './private-folder.ts';
+import { emptyTrash } from './trash.ts';
 
 let home: string;
 beforeEach(() => {
@@ -56,8 +50,14 @@ it('leaves the directory that a symlink points to unchanged', () => {
   expect(modeOf(join(foreign, 'file'))).toBe('644');
 });
 
+function removeCluster(root: string): void {
+  const folder = new ClusterFolder(root);
+  discardCluster(folder);
+  emptyTrash(folder.path);
+}
+
 it.each([
-  ['a cluster', deleteCluster],
+  ['a cluster', removeCluster],
   ['a throwaway cluster', deleteThrowaway],
 ])("a Pod's unreadable directory doesn't keep %s from starting or being deleted", (_, remove) => {
   const root = join(home, 'workspace');
@@ -69,5 +69,5 @@ it.each([
     expect(createPrivateFolder(join(root, '.course/cluster'), [disk])).toBeUndefined();
     remove(root);
   });
-  expect(existsSync(disk)).toBe(false);
+  expect(readdirSync(home, { recursive: true }).join()).not.toMatch(/disk|trash/);
 });

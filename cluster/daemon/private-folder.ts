@@ -1,5 +1,6 @@
 import { chmodSync, lstatSync, mkdirSync } from 'node:fs';
 import { walkTree } from '../../platform/index.ts';
+import { isTrash } from './trash.ts';
 
 const groupAndOtherBits = 0o077;
 
@@ -14,7 +15,8 @@ export function createPrivateFolder(
 ): string | undefined {
   mkdirSync(path, { recursive: true, mode: 0o700 });
   restrictToOwner(path);
-  for (const entry of walkTree(path, (each) => excluded.includes(each))) restrictToOwner(entry);
+  for (const entry of walkTree(path, (each) => isTrash(each) || excluded.includes(each)))
+    restrictToOwner(entry);
   if (!isOpenToOthers(path)) return undefined;
   return `Other users on this computer can read the keys in ${path}, because this file system doesn't track file ownership. Use a workspace in your home directory.`;
 }

@@ -3,6 +3,8 @@ import { serializeSnapshot } from '../kubernetes/etcd/saved/snapshot.ts';
 import type { SnapshotContents } from '../servers/etcd/snapshot/read-snapshot-file.ts';
 import { StateFiles } from '../supervisor/store/state-files.ts';
 import { ClusterFolder } from './cluster-folder.ts';
+import { withClusterLock } from './cluster-lock.ts';
+import { resumeDeletion } from './delete-cluster.ts';
 import { findRunningRecord } from './find-running-record.ts';
 import { startInBackground } from './start-cluster.ts';
 import { stopCluster } from './stop-cluster.ts';
@@ -19,7 +21,10 @@ export async function restoreCluster(
   const folder = new ClusterFolder(root);
   const { debugPort, pinned = [] } = (await findRunningRecord(folder)) ?? {};
   await stopCluster(root);
-  replaceState(new StateFiles(folder.state), contents);
+  await withClusterLock(folder, () => {
+    resumeDeletion(folder);
+    replaceState(new StateFiles(folder.state), contents);
+  });
   await startInBackground({ root, own, pinned, ...(debugPort && { debugPort }) });
 }
 

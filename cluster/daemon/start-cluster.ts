@@ -1,19 +1,13 @@
 import { spawn } from 'node:child_process';
-import { closeSync, openSync } from 'node:fs';
+import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { builtFile } from '../../grader/hosting.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { findRunningRecord } from './find-running-record.ts';
 import type { DaemonOptions, DaemonStartResult } from './main.ts';
-import { prepareSettings } from './prepare-settings.ts';
-import { createPrivateFolder } from './private-folder.ts';
 import { withRestartOnCrash } from './restart-on-crash.ts';
 import type { RunningRecord } from './running-record.ts';
 import { deserializeStartError } from './start-error.ts';
-
-export interface StartClusterOptions extends DaemonOptions {
-  /** The number of nodes, if the cluster is new. */
-  readonly nodes?: number;
-}
+import { emptyTrash } from './trash.ts';
 
 /** A running cluster and its startup warnings. */
 export interface StartedCluster {
@@ -33,25 +27,25 @@ export async function startInBackground({
   pinned = [],
   nodes,
   debugPort,
-}: StartClusterOptions): Promise<StartedCluster> {
+}: DaemonOptions): Promise<StartedCluster> {
   const folder = new ClusterFolder(root);
   const existing = await findRunningRecord(folder);
   if (existing) return { running: existing, remarks: [], isNew: false };
-  const permissionsWarning = createPrivateFolder(folder.path, [folder.disk, folder.nodes]);
-  const { settings, remarks } = prepareSettings(folder, nodes, Date.now());
-  folder.saveSettings(settings);
+  mkdirSync(folder.path, { recursive: true, mode: 0o700 });
+  try {
+    emptyTrash(folder.path);
+  } catch {
+    // What a killed deletion left behind only takes up space, and the next one reports the error.
+  }
   const result = await spawnDaemon(folder, {
     root,
     own,
     pinned,
+    ...(nodes !== undefined && { nodes }),
     ...(debugPort !== undefined && { debugPort }),
   });
   if ('problem' in result) throw deserializeStartError(result);
-  return {
-    ...result,
-    remarks: [...(permissionsWarning ? [permissionsWarning] : []), ...remarks, ...result.remarks],
-    isNew: true,
-  };
+  return { ...result, isNew: true };
 }
 
 function spawnDaemon(folder: ClusterFolder, options: DaemonOptions): Promise<DaemonStartResult> {

@@ -1,3 +1,4 @@
+import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { readJson } from '../supervisor/store/read-json.ts';
@@ -73,6 +74,10 @@ export function readThrowawayInfo(root: string): ThrowawayInfo | undefined {
 
 export function writeThrowawayInfo(root: string, info: ThrowawayInfo): void {
   replaceFile(getInfoPath(root), JSON.stringify(info));
+}
+
+export function removeThrowawayInfo(root: string): void {
+  rmSync(getInfoPath(root), { force: true });
 }
 
 function getInfoPath(root: string): string {

@@ -70,9 +70,9 @@ it('gives a copied workspace a placeholder kubeconfig until its cluster starts',
   expect(read().clusters[0].cluster.server).toMatch(/^127.0.0.1:0\/ .* not started/);
 });
 
-it('leaves only placeholder kubeconfigs that say the cluster was deleted', () => {
+it('leaves only placeholder kubeconfigs that say the cluster was deleted', async () => {
   writeFileSync(folder.realKubeconfig, 'keys');
-  deleteCluster(root);
+  await deleteCluster(root);
   expect(readdirSync(folder.path).sort()).toEqual(['kubeconfig', 'real.kubeconfig']);
   for (const file of [folder.kubeconfig, folder.realKubeconfig])
     expect(parse(readFileSync(file, 'utf8'))).toEqual({
@@ -91,7 +91,7 @@ it('leaves only placeholder kubeconfigs that say the cluster was deleted', () =>
 
 it('discards the placeholder kubeconfig when a new cluster starts', async () => {
   const original = read();
-  deleteCluster(root);
+  await deleteCluster(root);
   expect(await start(settings, 6443)).toEqual(original);
   expect(readdirSync(folder.path).sort()).toEqual(['kubeconfig', 'settings.json']);
 });
