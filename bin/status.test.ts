@@ -2,7 +2,7 @@
 // must agree with grading the files from scratch, everything that ever passed must be recoverable,
 // and no command may have replaced work without saving it and saying so.
 // STATUS_SEEDS selects other seeds, such as `7` or `1-100`.
-import type { Files } from '../learner/versions/file-content.ts';
+
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, expect, it, onTestFailed, vi } from 'vitest';
@@ -29,6 +29,7 @@ import {
   unlessMissing,
 } from '../learner/index.ts';
 import { createTempDir } from '../learner/testing/temporary-course.ts';
+import type { Files } from '../learner/versions/file-content.ts';
 import { openJournal } from '../learner/versions/log.ts';
 import { findVersion, listVersions, readVersion } from '../learner/versions/versions.ts';
 import { seededRandom } from '../libraries/kit/random.ts';

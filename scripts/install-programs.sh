@@ -29,6 +29,21 @@ if [ "${1:-}" = --nightly ]; then
     micromamba create -y -q --always-copy -p /usr/local/lib/newer-git --override-channels -c conda-forge 'git>=2.45' ||
     echo "A newer git cannot be installed here: it needs micromamba and conda-forge."
   bash "$(dirname "$0")/install-newer-fish.sh" || echo "A newer fish cannot be installed here: it needs Debian's archive."
+  apt-get install -y -qq --no-install-recommends nano vim vim-tiny neovim emacs-nox micro kakoune joe mc >/dev/null
+  tools=/usr/local/lib/course-test-tools
+  if [ -x "$tools/bin/hx" ] ||
+    micromamba create -y -q --always-copy -p "$tools" --override-channels -c conda-forge actionlint docker-compose helix; then
+    chmod -R a+rX "$tools"
+    for tool in actionlint docker-compose hx; do command -v $tool >/dev/null || ln -s "$tools/bin/$tool" /usr/local/bin/; done
+  else
+    echo "actionlint, Docker Compose and Helix cannot be installed here: they need micromamba and conda-forge."
+  fi
+  # Only unpack Docker, because its package would start a daemon, or replace the one that's installed.
+  download=$(mktemp -d)
+  chown _apt "$download"
+  (cd "$download" && apt-get download -qq docker.io containerd runc && mkdir -p /etc/docker &&
+    for package in *.deb; do dpkg-deb -x "$package" /usr/local/lib/course-test-docker; done) || echo "Docker cannot be installed here."
+  rm -rf "$download"
 fi
 # Extract only promtool, because installing the package would start a Prometheus server. Newer systems package promtool separately.
 if ! command -v promtool >/dev/null && ! apt-get install -y -qq --no-install-recommends promtool >/dev/null 2>&1; then

@@ -37,7 +37,8 @@ async function pauseDeletion() {
   const volume = join(folder.disk, 'volume');
   mkdirSync(volume, { recursive: true });
   writeFileSync(join(volume, 'data'), '');
-  for (let index = 0; index < 30_000; index++) linkSync(join(volume, 'data'), join(volume, `${index}`));
+  for (let index = 0; index < 30_000; index++)
+    linkSync(join(volume, 'data'), join(volume, `${index}`));
   const deletion = cluster('down', '--delete');
   onTestFinished(() => void deletion.kill('SIGKILL'));
   await waitUntil(() => folder.readKubeconfig() === undefined && !existsSync(folder.lockFile));

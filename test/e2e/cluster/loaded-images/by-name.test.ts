@@ -16,8 +16,10 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { course } from '../../../../bin/testing/course-process.ts';
 import { removeTree } from '../../../../platform/index.ts';
 import { createTempDir } from '../../../support/create-temp-dir.ts';
+import { nightly } from '../../../support/nightly.ts';
 import { getArchive, hasImages, hasPrograms } from '../../../support/test-images.ts';
 import { canRunImages, createPod, ImageCluster } from './image-cluster.ts';
+import { dockerPath, hasDocker, startDocker } from './start-docker.ts';
 
 const tools = ['docker', 'podman', 'skopeo'];
 
@@ -51,7 +53,7 @@ function createToolEnvironment(tool: string): Record<string, string> {
   const bin = join(home, 'bin');
   mkdirSync(bin);
   const taken = new Set(tools.filter((each) => each !== tool));
-  for (const folder of process.env.PATH!.split(delimiter).filter(existsSync)) {
+  for (const folder of `${dockerPath}:${process.env.PATH}`.split(delimiter).filter(existsSync)) {
     for (const name of readdirSync(folder).filter((each) => !taken.has(each))) {
       symlinkSync(join(folder, name), join(bin, name));
       taken.add(name);
@@ -84,6 +86,36 @@ describe.skipIf(!canRun)('loading by name', () => {
     await cluster.up();
   });
   afterAll(() => Promise.all([cluster.remove(), registry.stop()]));
+
+  it(
+    'gets images from Docker, whether it has them or has to pull them',
+    nightly,
+    async ({ skip }) => {
+      if (!hasDocker()) skip();
+      const env = { ...createToolEnvironment('docker'), DOCKER_HOST: await startDocker() };
+      const docker = (...args: string[]) => execa('docker', args, { env, extendEnv: false });
+      const load = (image: string) => course(cluster.root, ['cluster', 'load', image], env);
+      const local = `${registry.address}/team/local`;
+      const remote = `${registry.address}/team/remote:1`;
+      await docker('load', '--input', getArchive('shop:1'));
+      for (const name of [local, remote]) await docker('tag', 'shop:1', name);
+      await docker('push', remote);
+      await docker('rmi', remote);
+
+      expect(load(local)).toMatchObject({
+        code: 0,
+        err: expect.not.stringContaining('docker pull'),
+      });
+      expect(load(remote)).toMatchObject({ code: 0, err: expect.stringContaining('docker pull') });
+      expect(load(`${registry.address}/team/missing:1`).err).toMatch(/docker: .*manifest unknown/);
+      await cluster.apply(
+        createPod('local', { image: local, imagePullPolicy: 'IfNotPresent' }),
+        createPod('remote', { image: remote }),
+      );
+      for (const pod of ['local', 'remote'])
+        await expect.poll(() => cluster.logs(pod)).toBe('serving v1');
+    },
+  );
 
   for (const tool of ['skopeo', 'podman']) {
     describe.skipIf(canRun && !hasPrograms(tool))(`with ${tool}`, () => {
