@@ -69,7 +69,6 @@ export default {
     'Xvfb',
     'du',
     'actionlint',
-    'docker',
     'docker-compose',
     'docker-registry',
     'podman',
