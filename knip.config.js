@@ -68,6 +68,8 @@ export default {
     'ldd',
     'Xvfb',
     'du',
+    'actionlint',
+    'docker-compose',
     'docker-registry',
     'podman',
     'skopeo',
