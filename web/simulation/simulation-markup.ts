@@ -98,7 +98,8 @@ export function controlsMarkup(state: SimulationState): Markup {
     markup`<button type="button" name="${name}"${name === 'step' && markup` class="primary"`} aria-disabled="${String(!isEnabled)}"><svg viewBox="0 0 16 16" aria-hidden="true"><path d="${icons[name]}"/></svg>${t(buttonLabels[label])}</button>`;
   const { choices = [], challenge } = getCurrentMoment(state) ?? {};
   const hasChoices = state.moments.some((frame) => frame.choices.length > 0);
-  return markup`<div class="simulation-challenge${challenge?.isWon ? ' won' : ''}" aria-live="polite">${challenge?.text ?? ''}</div>
+  // The challenge scrolls on a phone, so the keyboard has to reach it.
+  return markup`<div class="simulation-challenge${challenge?.isWon ? ' won' : ''}"${challenge && markup` tabindex="0"`} aria-live="polite">${challenge?.text ?? ''}</div>
 <div class="simulation-buttons">${[
     button('reset', state.inputs.length > 0 || state.seed > 1),
     button('back', state.position > 0),

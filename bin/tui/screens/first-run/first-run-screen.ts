@@ -160,7 +160,7 @@ function folderLines(folder: string, width: number): Line[] {
       [
         span(
           t(
-            "It will hold one file per exercise, plus your progress in .course/. Existing files won't be changed.",
+            "It will hold one file per exercise, plus your progress. Existing files won't be changed.",
           ),
         ),
       ],
