@@ -45,7 +45,7 @@ const isolationPatterns = [
   /\bvi\.(mock|doMock|resetModules|stubEnv|stubGlobal)\(/,
   /\bprocess\.(chdir\(|emit\(|env(\.\w+)? = )/,
   /\bsetFlagsFromString\(/,
-  /\/(run-course-in-process|suite-require|collect-suite)\.ts'/,
+  /\/(run-course-in-process|suite-require|collect-suite|fake-course)\.ts'/,
 ];
 
 /** A test file that lives next to the code it tests. */

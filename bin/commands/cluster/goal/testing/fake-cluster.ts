@@ -39,10 +39,20 @@ export const fakeGoals = Object.entries(kinds).map(([name, { stages, ...kind }],
   };
 });
 
+export function getFakeGoal(name: string): Goal {
+  return fakeGoals.find((goal) => goal.name === name)!;
+}
+
 /** The learner's passing files, and the stage that a bug in them breaks. */
 export const learnerFiles: { own: readonly string[]; brokenStage?: number | undefined } = {
   own: [],
 };
+
+/** The stage of every check so far. */
+export const checkedStages: number[] = [];
+
+/** The stage whose setup `stallSetup` has stalled. */
+export const endlessSetup: { stage?: number | undefined; onStart?: () => void } = {};
 
 /** A cluster whose objects are the files on its disk, and whose memory is lost when it stops. */
 export class FakeCluster {
@@ -114,7 +124,10 @@ export class FakeCluster {
   };
 
   readonly view = async () => ({
-    parts: this.own.map((exercise) => ({ exercise, own: true })),
+    parts: [
+      ...this.own.map((exercise) => ({ exercise, own: true })),
+      { exercise: 'not/written', own: false },
+    ],
     happenings: [],
     addons: [],
   });
@@ -134,17 +147,23 @@ const decisions: StageRules['decisions'] = {
 
 /** A stage passes once the learner has fixed it, unless they've damaged the disk. */
 export function createFakeRules(name: string): GoalRules {
-  const { kind, laterStages } = fakeGoals.find((goal) => goal.name === name)!;
+  const { kind, laterStages } = getFakeGoal(name);
   const createStage = (index: number): StageRules => ({
     ...(learnerFiles.own.length > 0 && { decisions }),
     async prepare(cluster) {
       const fake = await findFakeCluster(cluster);
       if (fake.own.includes('breaks/setup') && learnerFiles.brokenStage === index)
         throw new Error('A Pod never started.');
+      if (endlessSetup.stage === index) endlessSetup.onStart?.();
+      while (endlessSetup.stage === index) {
+        await cluster.connection.pause();
+        await findFakeCluster(cluster);
+      }
       fake.write(name);
       fake.memory = 'trigger';
     },
     async check(cluster) {
+      checkedStages.push(index);
       const fake = await findFakeCluster(cluster);
       if (fake.has('damage')) return 'The data is damaged.';
       // As in the real outages, the first trigger doesn't survive a restart.
@@ -161,4 +180,9 @@ export function createFakeRules(name: string): GoalRules {
       causes: [{ summary: 'A trigger fired.', findEvidence: async () => 'trigger' }],
     }),
   };
+}
+
+/** Resolves once this stage's setup has begun. It then runs until it's interrupted. */
+export function stallSetup(stage: number): Promise<void> {
+  return new Promise((onStart) => Object.assign(endlessSetup, { stage, onStart }));
 }

@@ -1,0 +1,108 @@
+import './testing/fake-course.ts';
+import { describe, expect, it } from 'vitest';
+import { openStageFiles } from '../../../../cluster/daemon/stage-files.ts';
+import { ThrowawayCluster } from '../../../../cluster/daemon/throwaway-cluster.ts';
+import {
+  readThrowawayInfo,
+  writeThrowawayInfo,
+} from '../../../../cluster/daemon/throwaway-info.ts';
+import type { HomeOptions } from './goal-home.ts';
+import { GoalRun } from './goal-run.ts';
+import { getFakeGoal, stallSetup } from './testing/fake-cluster.ts';
+import { createLearner } from './testing/fake-course.ts';
+
+/** Runs these lines of a transcript. */
+async function start(...lines: string[]) {
+  const learner = createLearner();
+  const { workspace } = learner;
+  for (const line of lines) await learner.run(line);
+  const throwaway = new ThrowawayCluster(workspace);
+  const open = (name: string, options: Partial<HomeOptions> = {}) =>
+    GoalRun.open(getFakeGoal(name), { workspace, ...options });
+  const getOwner = () => readThrowawayInfo(throwaway.root)?.owner;
+  const setOwner = (owner: number | undefined) =>
+    writeThrowawayInfo(throwaway.root, { ...readThrowawayInfo(throwaway.root), owner });
+  return { learner, throwaway, open, getOwner, setOwner };
+}
+
+describe("a goal's throwaway cluster", () => {
+  it.each(['quit', 'remove', 'attach', 'detach', 'stopIfUnusable'] as const)(
+    "isn't touched by another goal's %s",
+    async (operation) => {
+      const { throwaway, open, setOwner } = await start('pass etcd/watch', 'goal ending --no-wait');
+      setOwner(operation === 'detach' ? process.pid : undefined);
+      const before = readThrowawayInfo(throwaway.root);
+      const other = await open('outage', { references: true });
+      await other[operation]();
+      expect(readThrowawayInfo(throwaway.root)).toEqual(before);
+      expect([await throwaway.isRunning(), await other.isReady()]).toEqual([true, false]);
+    },
+  );
+
+  it.each(['quit', 'detach'] as const)(
+    'stays with the terminal that is watching it after another one calls %s',
+    async (operation) => {
+      const { throwaway, open, getOwner, setOwner } = await start('goal ending --no-wait');
+      setOwner(process.ppid);
+      await (await open('ending'))[operation]();
+      expect([await throwaway.isRunning(), getOwner()]).toEqual([true, process.ppid]);
+    },
+  );
+
+  it('outlives a command with --no-wait, but not a terminal that comes to watch it', async () => {
+    const { learner, getOwner } = await start('goal ending --no-wait');
+    expect(getOwner()).toBeUndefined();
+    await learner.run('goal ending');
+    expect(getOwner()).toBe(process.pid);
+  });
+
+  it('is restarted without the files of a learner who continues with --references', async () => {
+    const { learner, throwaway } = await start('pass etcd/watch', 'goal ending --no-wait');
+    await learner.run('goal ending --references');
+    expect([await throwaway.isRunning(), throwaway.usesWorkspace]).toEqual([true, false]);
+  });
+
+  it('keeps the reference solutions that it began with when a stage begins again', async () => {
+    const { learner, throwaway } = await start(
+      'pass etcd/watch',
+      'goal ending --references --no-wait',
+      'fix-and-check ending',
+    );
+    await learner.run('goal ending --restart-stage --no-wait');
+    expect(throwaway.usesWorkspace).toBe(false);
+  });
+
+  it("forgets the reference solutions for a stage that goes back to the learner's files", async () => {
+    const { learner, throwaway } = await start(
+      'pass etcd/watch',
+      'goal ending --no-wait',
+      'goal ending --restart-stage --references --no-wait',
+    );
+    expect(throwaway.usesWorkspace).toBe(false);
+    await learner.run('goal ending --restart-stage --no-wait');
+    expect(throwaway.usesWorkspace).toBe(true);
+    expect(await learner.run('fix-and-check ending')).not.toContain('reference solutions');
+  });
+
+  it("isn't replaced if the learner wants to keep its finished stage", async () => {
+    const { learner, throwaway } = await start('goal ending --no-wait', 'fix-and-check ending');
+    const output = await learner.run('goal checkpoint n');
+    expect(output).toContain('This discards 1 finished stage of "ending".');
+    expect(throwaway.goal).toBe('ending');
+  });
+
+  it("keeps the finished stage if Ctrl+C interrupts the next one's setup", async () => {
+    const { learner, throwaway } = await start('goal ending');
+    const started = stallSetup(1);
+    await learner.run('fix');
+    await started;
+    await learner.run('ctrl-c');
+    const record = openStageFiles(throwaway.root).read('stage');
+    expect(record).toMatchObject({ index: 0, state: 'passed' });
+  });
+});
+
+it("rejects --references for a goal on the learner's own cluster", async () => {
+  const { learner } = await start();
+  expect(await learner.run('goal plain --references')).toContain("--references doesn't apply");
+});

@@ -1,0 +1,42 @@
+import './testing/fake-course.ts';
+import { expect, it } from 'vitest';
+import { courseVersion } from '../../../../grader/index.ts';
+import { findWorkspace, goalProgress, openProgress } from '../../../../learner/index.ts';
+import { checkedStages } from './testing/fake-cluster.ts';
+import { createLearner } from './testing/fake-course.ts';
+
+it.each([
+  ["doesn't come after nine minutes", ['wait 9'], false],
+  ['comes after ten minutes', ['wait 10'], true],
+  ["isn't repeated", ['wait 10', 'wait 10'], false],
+  ["doesn't count the minutes in an earlier stage", ['wait 9', 'fix', 'wait 2'], false],
+  ['comes again in the next stage', ['wait 10', 'fix', 'wait 10'], true],
+])('the offer to try the reference solutions %s', async (_, lines, isOffered) => {
+  const learner = createLearner();
+  let output = '';
+  for (const line of ['pass scheduler/fit', 'goal ending', ...lines])
+    output = await learner.run(line);
+  expect(output.includes('Is it your fix or your code?')).toBe(isOffered);
+});
+
+it('keeps the hints that were shown when a stage begins again, but not when the goal does', async () => {
+  const learner = createLearner();
+  const { workspace } = learner;
+  const progress = openProgress(findWorkspace({ from: workspace, flag: workspace, courseVersion }));
+  const countHints = () => goalProgress(progress.read(), 'ending').hints;
+  await learner.run('goal ending --no-wait');
+  await learner.run('goal ending --hint');
+  await learner.run('goal ending --restart-stage --no-wait');
+  expect(countHints()).toBe(1);
+  await learner.run('goal ending --restart --no-wait');
+  expect(countHints()).toBe(0);
+});
+
+it('checks the stage once --check has restarted its cluster, which restarts the recording of calls', async () => {
+  const learner = createLearner();
+  await learner.run('goal ending');
+  await learner.run('ctrl-c');
+  checkedStages.length = 0;
+  await learner.run('goal ending --check');
+  expect(checkedStages).toContain(0);
+});
