@@ -43,9 +43,11 @@ describe('archive layouts', () => {
     expect(readFileSync(store.locateFile(digestOf(app), file as never), 'utf8')).toBe('version 1');
   });
 
-  it('follows the link that stands for a repeated layer', async () => {
+  it.each([
+    { type: 'symlink', linkname: '../0/layer.tar' },
+    { type: 'link', linkname: '0/layer.tar' },
+  ] as const)('follows the $type that stands for a repeated layer', async (link) => {
     const files = toDockerFiles({ layers: [base, base] }, ['twice']);
-    const link = { type: 'symlink', linkname: '../0/layer.tar' } as const;
     const { images } = await new TestStore().load({ ...files, '1/layer.tar': link });
     expect(images[0]!.layers).toHaveLength(2);
   });
@@ -225,6 +227,25 @@ describe('bad archives', () => {
       'a changed configuration',
       () => ({ ...files, [configName!]: '{}' }),
       "doesn't match its digest",
+    ],
+    [
+      'a changed blob',
+      () => {
+        const layout = new OciLayout();
+        const manifest = layout.addImage(shop);
+        return { ...layout.finish({ 'shop:1': manifest }), [getBlobName(manifest.digest)]: '{}' };
+      },
+      "doesn't match its digest",
+    ],
+    [
+      'an attestation without its image',
+      () => toDockerFiles({ layers: [], platform: 'unknown/unknown' }, ['a']),
+      'There is no image in this archive.',
+    ],
+    [
+      'a directory as a layer',
+      () => ({ ...files, '1/layer.tar': { type: 'directory' } }),
+      '1/layer.tar is missing',
     ],
     ['a manifest that is no JSON', () => ({ 'manifest.json': '[' }), 'manifest.json is invalid'],
     ['too few layers', () => withConfig({}), 'list different layers'],

@@ -40,14 +40,24 @@ it.each([1, 2, 3])('keeps the same files in batches as one merge would (seed %d)
     );
   const whole = layers.map((entries, layer) => toFiles(entries.map((entry) => ({ layer, entry }))));
   expect(toFiles(kept)).toEqual(mergeLayers(whole));
+  expect(new Set(kept).size).toBe(kept.length);
   expect(sizes.length).toBeGreaterThan(3);
+  expect(sizes.length).toBeLessThan(10);
   expect(Math.max(...sizes)).toBeLessThan(400);
+});
+
+it('applies a whiteout, however many other paths there are', async () => {
+  const others = Array.from({ length: 400 }, (_, index) => file(`/file-${index}`));
+  const layers = [[...others, file('/secret')], [file('/.wh.secret')]];
+  const kept = await selectEntries(layers, async (batch) => mergeLayers(batch));
+  expect(new Set(kept.map(({ entry }) => entry))).toEqual(new Set(others));
 });
 
 it.each([
   [{ '/etc/cron.d/x': 'layer 1' }, '"/etc/cron.d/x" with contents that no layer has'],
   [{ '/a': 'layer 2' }, '"/a" with contents that no layer has'],
   [{ '/a': ['layer 1'] }, '"/a" with contents that no layer has'],
+  ['files', 'returned "files" instead of files'],
   [null, 'returned null instead of files'],
 ])('rejects the result %j', async (result, message) => {
   await expect(selectEntries([[file('/a')], []], async () => result)).rejects.toThrow(message);
