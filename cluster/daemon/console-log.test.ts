@@ -50,6 +50,16 @@ it("doesn't let a line break forge a prefix", () => {
   expect(read()).toEqual(['a b.ts: one default/web/web: two']);
 });
 
+it("cuts a file name short, because the learner's code can choose it", () => {
+  log.add({ file: 'n'.repeat(5000), lines: ['one'] });
+  expect(read()).toEqual([`${'n'.repeat(200)}: one`]);
+});
+
+it('can be closed if nothing was printed, and then leaves no files', () => {
+  log.close();
+  expect(readdirSync(root)).toEqual([]);
+});
+
 it('never takes more than 10 MB, and says when it has deleted output', () => {
   const folder = new ClusterFolder(root).console;
   for (let i = 0; i < 2500; i++) {

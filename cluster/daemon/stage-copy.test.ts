@@ -9,15 +9,21 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
-import { removeTree } from '../../platform/index.ts';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { copyTree, removeTree } from '../../platform/index.ts';
 import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { hasStageCopy, restoreStageCopy, saveStageCopy } from './stage-copy.ts';
 
+vi.mock('../../platform/index.ts', async (original) => {
+  const platform = await original<typeof import('../../platform/index.ts')>();
+  return { ...platform, copyTree: vi.fn(platform.copyTree) };
+});
+
 function createCluster(): { root: string; disk: string } {
   const root = createTempDir('course-stage-copy-');
   onTestFinished(() => removeTree(root));
+  vi.mocked(copyTree).mockReset();
   const { state, disk } = new ClusterFolder(root);
   for (const dir of [state, disk]) mkdirSync(dir, { recursive: true });
   return { root, disk };
@@ -54,4 +60,32 @@ it("keeps only the latest stage's copy", () => {
   saveStageCopy(root, 1);
   saveStageCopy(root, 2);
   expect([hasStageCopy(root, 1), hasStageCopy(root, 2)]).toEqual([false, true]);
+});
+
+const failWith = (code: string) => () => {
+  throw Object.assign(new Error(code), { code });
+};
+
+it.each([
+  ['a file disappears', failWith('ENOENT')],
+  ['etcd switches to a new file', (state: string) => writeFileSync(join(state, 'log-2'), '')],
+])('copies the cluster again if %s meanwhile', (_, disturb) => {
+  const { root } = createCluster();
+  const { state } = new ClusterFolder(root);
+  writeFileSync(join(state, 'log-1'), '');
+  vi.mocked(copyTree).mockImplementationOnce(() => disturb(state));
+  saveStageCopy(root, 1);
+  const files = readdirSync(state);
+  restoreStageCopy(root, 1);
+  expect(readdirSync(state)).toEqual(files);
+});
+
+it('keeps no copy rather than a partial one', () => {
+  const { root } = createCluster();
+  vi.mocked(copyTree).mockImplementation(failWith('ENOENT'));
+  saveStageCopy(root, 1);
+  expect(hasStageCopy(root, 1)).toBe(false);
+  vi.mocked(copyTree).mockImplementation(failWith('ENOSPC'));
+  expect(() => saveStageCopy(root, 1)).toThrow('ENOSPC');
+  expect(hasStageCopy(root, 1)).toBe(false);
 });

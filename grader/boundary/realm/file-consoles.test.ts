@@ -61,3 +61,37 @@ it('keeps counters and groups right during a pause', () => {
   run('a.ts', 'console.count()');
   expect(linesOf('a.ts').at(-1)).toBe('default: 601');
 });
+
+it.each([
+  ['console.assert(true, "fine")', []],
+  ['console.assert(false, "wrong")', ['Assertion failed: wrong']],
+  ['console.groupEnd()', []],
+])('prints for %s what Node would', (code, lines) => {
+  const { run, linesOf } = createConsoles();
+  run('a.ts', code);
+  expect(linesOf('a.ts')).toEqual(lines);
+});
+
+it('lets a file print exactly 500 lines without a notice', () => {
+  const { consoles, sent, run } = createConsoles();
+  run('a.ts', 'for (let i = 0; i < 500; i++) console.log(i)');
+  vi.advanceTimersByTime(10_000);
+  consoles.renewIfDue();
+  expect(sent.filter(({ isPaused, lines }) => isPaused || lines.length === 0)).toEqual([]);
+});
+
+it('keeps a file paused for ten seconds, even if it is loaded again', () => {
+  const { consoles, run, linesOf } = createConsoles();
+  run('a.ts', 'console.log("\\n".repeat(600))');
+  vi.advanceTimersByTime(9999);
+  consoles.renewIfDue();
+  run('a.ts', 'console.log("too early"); console.count()');
+  expect(linesOf('a.ts')).toHaveLength(500);
+});
+
+it("attributes the shared console's output to the file that called it, not the first one", () => {
+  const { run, linesOf } = createConsoles();
+  run('first.ts', '');
+  run('second.ts', 'shared.log("mine")');
+  expect(linesOf('second.ts')).toEqual(['mine']);
+});
