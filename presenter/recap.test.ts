@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { courseRoot } from '../grader/index.ts';
 import { readCourseOutline } from '../learner/outline/course-outline.ts';
-import { isExercise, titleOf } from '../learner/outline/outline.ts';
+import { isExercise, itemsOf, titleOf } from '../learner/outline/outline.ts';
 import { recordGrading } from '../learner/progress/exercise-progress.ts';
 import {
   answerQuestion,
@@ -68,10 +68,11 @@ describe('the recap', () => {
   });
 
   it('names the exercise that passed last, and no milestone that is half built', () => {
-    const ids = ['etcd/lease', fit!.id];
+    const ids = [fit!.id, 'controllers/operator', 'etcd/lease'];
     const progress = ids.reduce((before, id, index) => pass(before, id, day(2 + index)), read);
+    const latest = itemsOf(outline).find(({ id }) => id === ids.at(-1))!;
     expect(formatRecap(outline, progress)[0]).toBe(
-      `Your code passes 2 exercises, most recently “${titleOf(fit!)}”.`,
+      `Your code passes 3 exercises, most recently “${titleOf(latest)}”.`,
     );
   });
 

@@ -64,8 +64,12 @@ const pastCore = markEndSeen(finished(...core), 'short-way');
 function assign(required: readonly ItemRef[], bonus: readonly ItemRef[] = []): Outline {
   const list = (items: readonly ItemRef[]) =>
     listAssignedItems(outline, { lessons: [], exercises: items.map(({ id }) => id) });
-  const assignment = { items: list([...bonus, ...required]), required: list(required) };
-  return { ...outline, assignment: { ...assignment, isActive: true } as ResolvedAssignment };
+  const assignment: Partial<ResolvedAssignment> = {
+    items: list([...bonus, ...required]),
+    required: list(required),
+    isActive: true,
+  };
+  return { ...outline, assignment: assignment as ResolvedAssignment };
 }
 
 describe('a detour from the core path', () => {
@@ -152,6 +156,13 @@ describe('an assignment', () => {
     expect(nextItem(withBonus, progress)).toBe(fitLesson);
   });
 
+  it('ends with the checkpoint of a later milestone that it finishes, even on the core path', () => {
+    const exercises = later[0]!.items.filter(isExercise);
+    expect(nextStep(assign(exercises), finished(...exercises))).toEqual(
+      toStep('checkpoint', later[0]!),
+    );
+  });
+
   it('is ignored once it has closed', () => {
     const { assignment } = assign([sideExercise]);
     const closed = { ...outline, assignment: { ...assignment!, isActive: false } };
@@ -188,6 +199,11 @@ describe('Next', () => {
     expect(stepAfter(outline, inOne, two!.items[0]!)).toBe(two!.items[1]);
     expect(stepAfter(outline, inOne, one!.items.at(-1)!)).toEqual(toStep('milestone', two!));
     expect(stepAfter(outline, inOne, fitLesson)).toBe(fit);
+  });
+
+  it('goes on to the first later milestone with work left, not to a lesson that was skipped', () => {
+    const progress = one!.items.slice(1).reduce(finish, pastCore);
+    expect(nextItem(outline, progress)).toBe(two!.items[0]);
   });
 
   it('stays in the milestone that the learner has chosen', () => {

@@ -300,6 +300,14 @@ describe('bad archives', () => {
     await expect(new TestStore().load(shopArchive, { limits })).rejects.toThrow(message);
   });
 
+  it('counts the manifests that an index refers to as parts', async () => {
+    const layout = new OciLayout();
+    const manifests = Array(20).fill({ digest: digestOf('not in the archive') });
+    const files = layout.finish({ 'shop:1': layout.addBlob(JSON.stringify({ manifests })) });
+    const limits = { ...archiveLimits, members: 20 };
+    await expect(new TestStore().load(files, { limits })).rejects.toThrow('more than 20 parts');
+  });
+
   it('stops decompressing an archive at the limit', async () => {
     const limits = { ...archiveLimits, bytes: 1e6 };
     const bomb = gzipSync(Buffer.alloc(5e6));

@@ -72,6 +72,14 @@ it.each([
   expect(linesOf('a.ts')).toEqual(lines);
 });
 
+it("doesn't count an assertion that holds as output that was left out", () => {
+  const { consoles, sent, run } = createConsoles();
+  run('a.ts', 'console.log("\\n".repeat(600)); console.assert(true); console.assert(false)');
+  vi.advanceTimersByTime(10_000);
+  consoles.renewIfDue();
+  expect(sent.at(-1)).toMatchObject({ skippedCalls: 1 });
+});
+
 it('lets a file print exactly 500 lines without a notice', () => {
   const { consoles, sent, run } = createConsoles();
   run('a.ts', 'for (let i = 0; i < 500; i++) console.log(i)');

@@ -1,4 +1,6 @@
 import './testing/fake-course.ts';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { openStageFiles } from '../../../../cluster/daemon/stage-files.ts';
 import { ThrowawayCluster } from '../../../../cluster/daemon/throwaway-cluster.ts';
@@ -62,11 +64,14 @@ describe("a goal's throwaway cluster", () => {
     expect([await throwaway.isRunning(), throwaway.usesWorkspace]).toEqual([true, false]);
   });
 
-  it('keeps the reference solutions that it began with when a stage begins again', async () => {
+  it.each([
+    ['the first stage', []],
+    ['a later stage', ['fix-and-check ending']],
+  ])('keeps the reference solutions that it began with when %s begins again', async (_, lines) => {
     const { learner, throwaway } = await start(
       'pass etcd/watch',
       'goal ending --references --no-wait',
-      'fix-and-check ending',
+      ...lines,
     );
     await learner.run('goal ending --restart-stage --no-wait');
     expect(throwaway.usesWorkspace).toBe(false);
@@ -82,6 +87,22 @@ describe("a goal's throwaway cluster", () => {
     await learner.run('goal ending --restart-stage --no-wait');
     expect(throwaway.usesWorkspace).toBe(true);
     expect(await learner.run('fix-and-check ending')).not.toContain('reference solutions');
+  });
+
+  it("keeps the learner's files if there's no copy to begin the stage from", async () => {
+    const { learner, throwaway } = await start(
+      'pass etcd/watch',
+      'goal ending --no-wait',
+      'fix-and-check ending',
+    );
+    rmSync(join(throwaway.root, '.course', 'stage-copies'), { recursive: true });
+    expect(await learner.run('screen ending --restart-stage --references')).toContain('no copy');
+    expect(throwaway.usesWorkspace).toBe(true);
+  });
+
+  it('begins the last stage again after an outage is over', async () => {
+    const { learner } = await start('goal outage', 'fix', 'fix');
+    expect(await learner.run('goal outage --restart-stage --no-wait')).toContain('Fix part 2.');
   });
 
   it("isn't replaced if the learner wants to keep its finished stage", async () => {

@@ -39,7 +39,7 @@ function createGoal() {
     onTestFinished(() => judge.stop());
     return judge;
   };
-  return { first, second, store, open };
+  return { first, second, store, cluster, open };
 }
 
 /** Checks as the goal's screen does, until no test or setup is running. */
@@ -77,6 +77,13 @@ describe("a stage's test", () => {
     expect(await judge.checkOnRequest(ignoreProgress)).toBe('No power.');
     expect(first.trial).not.toHaveBeenCalled();
     expect(judge.isFailing).toBe(true);
+  });
+
+  it('starts with one --check if the fix takes a moment to have an effect', async () => {
+    const { first, open } = createGoal();
+    first.check.mockResolvedValueOnce('No power.').mockResolvedValueOnce('No power.');
+    await (await open()).checkOnRequest(ignoreProgress);
+    expect(first.trial).toHaveBeenCalledOnce();
   });
 
   it("can't start once the cluster has stopped responding", async () => {
@@ -170,6 +177,16 @@ describe('the next stage', () => {
     await watch(judge);
     expect(judge).toMatchObject({ stage: 1, isBetweenStages: false });
   });
+});
+
+it('a goal without stages is failing until its check passes', async () => {
+  const { first, cluster } = createGoal();
+  const judge = await GoalJudge.open(cluster, getFakeGoal('plain'), { check: first.check });
+  first.check.mockResolvedValueOnce('No power.');
+  expect(await judge.check()).toBe('No power.');
+  expect(judge).toMatchObject({ stage: 0, isFailing: true, isBusy: false, canProceed: false });
+  expect(await judge.checkOnRequest(ignoreProgress)).toBeUndefined();
+  expect(judge).toMatchObject({ isReached: true, isFailing: false });
 });
 
 describe('a goal that another terminal has seen reached', () => {

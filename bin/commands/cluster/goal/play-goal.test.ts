@@ -1,8 +1,10 @@
 import './testing/fake-course.ts';
 import { expect, it } from 'vitest';
+import { openStageFiles } from '../../../../cluster/daemon/stage-files.ts';
 import { courseVersion } from '../../../../grader/index.ts';
 import { findWorkspace, goalProgress, openProgress } from '../../../../learner/index.ts';
-import { checkedStages } from './testing/fake-cluster.ts';
+import { isInTerminal } from './kept-goal.ts';
+import { checkedStages, stallSetup } from './testing/fake-cluster.ts';
 import { createLearner } from './testing/fake-course.ts';
 
 it.each([
@@ -39,4 +41,30 @@ it('checks the stage once --check has restarted its cluster, which restarts the 
   checkedStages.length = 0;
   await learner.run('goal ending --check');
   expect(checkedStages).toContain(0);
+});
+
+it("repeats a stage's last hint, and doesn't use up the next stage's", async () => {
+  const learner = createLearner();
+  await learner.run('goal ending --no-wait');
+  const last = await learner.run('goal ending --hint');
+  expect(last).toContain('Look at part 1.');
+  expect(await learner.run('goal ending --hint')).toBe(last);
+});
+
+it("stops setting up the stage that it's continuing with when the learner presses Ctrl+C", async () => {
+  const learner = createLearner();
+  const store = openStageFiles(learner.workspace);
+  await learner.run('goal own-stages --no-wait');
+  store.write('stage', { goal: 'own-stages', index: 0, state: 'passed' });
+  const started = stallSetup(1);
+  const interrupted = expect(learner.run('goal own-stages')).rejects.toThrow('aborted');
+  await started;
+  await Promise.all([learner.run('ctrl-c'), interrupted]);
+  expect(store.read('stage')).toMatchObject({ index: 0, state: 'passed' });
+});
+
+it.each(['stdin', 'stdout'] as const)('asks no questions if %s is a pipe', (stream) => {
+  process.stdin.isTTY = stream !== 'stdin';
+  process.stdout.isTTY = stream !== 'stdout';
+  expect(isInTerminal()).toBe(false);
 });

@@ -51,8 +51,11 @@ export const learnerFiles: { own: readonly string[]; brokenStage?: number | unde
 /** The stage of every check so far. */
 export const checkedStages: number[] = [];
 
+/** A stalled setup does end, so that a test fails instead of hanging if nothing interrupts it. */
+const maxStalledTurns = 1000;
+
 /** The stage whose setup `stallSetup` has stalled. */
-export const endlessSetup: { stage?: number | undefined; onStart?: () => void } = {};
+export const stalledSetup: { stage?: number | undefined; onStart?: () => void } = {};
 
 /** A cluster whose objects are the files on its disk, and whose memory is lost when it stops. */
 export class FakeCluster {
@@ -154,8 +157,8 @@ export function createFakeRules(name: string): GoalRules {
       const fake = await findFakeCluster(cluster);
       if (fake.own.includes('breaks/setup') && learnerFiles.brokenStage === index)
         throw new Error('A Pod never started.');
-      if (endlessSetup.stage === index) endlessSetup.onStart?.();
-      while (endlessSetup.stage === index) {
+      if (stalledSetup.stage === index) stalledSetup.onStart?.();
+      for (let turn = 0; stalledSetup.stage === index && turn < maxStalledTurns; turn++) {
         await cluster.connection.pause();
         await findFakeCluster(cluster);
       }
@@ -184,5 +187,5 @@ export function createFakeRules(name: string): GoalRules {
 
 /** Resolves once this stage's setup has begun. It then runs until it's interrupted. */
 export function stallSetup(stage: number): Promise<void> {
-  return new Promise((onStart) => Object.assign(endlessSetup, { stage, onStart }));
+  return new Promise((onStart) => Object.assign(stalledSetup, { stage, onStart }));
 }

@@ -15,7 +15,7 @@ import { GoalManager } from '../../../launch/goal-manager.ts';
 import { requireCluster } from '../../current-cluster.ts';
 import { down } from '../../down.ts';
 import { goal } from '../goal.ts';
-import { endlessSetup, FakeCluster, fakeGoals, learnerFiles } from './fake-cluster.ts';
+import { FakeCluster, fakeGoals, learnerFiles, stalledSetup } from './fake-cluster.ts';
 import { terminal } from './fake-terminal.ts';
 
 /** Higher than any system's largest PID. */
@@ -35,7 +35,7 @@ export class FakeLearner {
     this.#throwawayRoot = getThrowawayRoot(workspace);
     this.#own.start();
     Object.assign(learnerFiles, { own: [], brokenStage: undefined });
-    endlessSetup.stage = undefined;
+    stalledSetup.stage = undefined;
   }
 
   /** Returns what the line printed. */
