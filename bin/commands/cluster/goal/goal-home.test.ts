@@ -10,7 +10,7 @@ import {
 } from '../../../../cluster/daemon/throwaway-info.ts';
 import type { HomeOptions } from './goal-home.ts';
 import { GoalRun } from './goal-run.ts';
-import { getFakeGoal, stallSetup } from './testing/fake-cluster.ts';
+import { FakeCluster, getFakeGoal, stallSetup } from './testing/fake-cluster.ts';
 import { createLearner } from './testing/fake-course.ts';
 
 /** Runs these lines of a transcript. */
@@ -62,6 +62,7 @@ describe("a goal's throwaway cluster", () => {
     const { learner, throwaway } = await start('pass etcd/watch', 'goal ending --no-wait');
     await learner.run('goal ending --references');
     expect([await throwaway.isRunning(), throwaway.usesWorkspace]).toEqual([true, false]);
+    expect(new FakeCluster(throwaway.root).memory).toBe('');
   });
 
   it.each([
@@ -103,6 +104,36 @@ describe("a goal's throwaway cluster", () => {
   it('begins the last stage again after an outage is over', async () => {
     const { learner } = await start('goal outage', 'fix', 'fix');
     expect(await learner.run('goal outage --restart-stage --no-wait')).toContain('Fix part 2.');
+  });
+
+  it('keeps its stage, for its own goal only, until that goal is removed', async () => {
+    const { throwaway, open } = await start('goal ending --no-wait', 'fix-and-check ending');
+    const run = await open('ending');
+    await run.quit();
+    expect([await run.findStage(), await (await open('outage')).findStage()]).toEqual([
+      1,
+      undefined,
+    ]);
+    await run.remove();
+    expect(throwaway.goal).toBeUndefined();
+  });
+
+  it('has no stages to lose once its goal is over', async () => {
+    const { open } = await start('goal outage', 'fix', 'fix');
+    expect(await (await open('ending')).findLosses()).toEqual([]);
+  });
+
+  it("runs none of the learner's files for a goal that breaks the control plane", async () => {
+    const { throwaway } = await start('pass etcd/watch', 'goal control-plane --no-wait');
+    expect([throwaway.goal, throwaway.usesWorkspace]).toEqual(['control-plane', false]);
+  });
+
+  it("stops only if the learner returns to a goal that's set up on their own cluster", async () => {
+    const { throwaway, open } = await start('goal plain --no-wait', 'goal ending --no-wait');
+    expect(await (await open('own-stages')).resume()).toBe(false);
+    expect(await throwaway.isRunning()).toBe(true);
+    expect(await (await open('plain')).resume()).toBe(true);
+    expect(await throwaway.isRunning()).toBe(false);
   });
 
   it("isn't replaced if the learner wants to keep its finished stage", async () => {

@@ -3,9 +3,12 @@ import { expect, it } from 'vitest';
 import { openStageFiles } from '../../../../cluster/daemon/stage-files.ts';
 import { courseVersion } from '../../../../grader/index.ts';
 import { findWorkspace, goalProgress, openProgress } from '../../../../learner/index.ts';
+import { GoalRun } from './goal-run.ts';
 import { isInTerminal } from './kept-goal.ts';
-import { checkedStages, stallSetup } from './testing/fake-cluster.ts';
+import { printNextHint } from './play-goal.ts';
+import { checkedStages, getFakeGoal, stallSetup } from './testing/fake-cluster.ts';
 import { createLearner } from './testing/fake-course.ts';
+import { terminal } from './testing/fake-terminal.ts';
 
 it.each([
   ["doesn't come after nine minutes", ['wait 9'], false],
@@ -67,4 +70,15 @@ it.each(['stdin', 'stdout'] as const)('asks no questions if %s is a pipe', (stre
   process.stdin.isTTY = stream !== 'stdin';
   process.stdout.isTTY = stream !== 'stdout';
   expect(isInTerminal()).toBe(false);
+});
+
+it("shows a later stage's hints in order", async () => {
+  const { workspace } = createLearner();
+  const progress = openProgress(findWorkspace({ from: workspace, flag: workspace, courseVersion }));
+  const laterStages = [{ task: '', hints: ['Nudge.', 'Clue.', 'Answer.'], objects: '' }];
+  const run = await GoalRun.open({ ...getFakeGoal('ending'), laterStages }, { workspace });
+  for (const hint of laterStages[0]!.hints) {
+    printNextHint(run, progress, 1);
+    expect(terminal.take()).toContain(hint);
+  }
 });
