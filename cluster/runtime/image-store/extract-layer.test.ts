@@ -1,4 +1,4 @@
-import { closeSync, openSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
@@ -66,10 +66,11 @@ it("counts a link's target toward the limit on names, which may be used up exact
   await expect(extract(files, { pathBytes: pathBytes - 1 })).rejects.toThrow('more than 9 bytes');
 });
 
-it('closes each file, because an image has more than a process may keep open', async () => {
-  const { folder } = await extract(Object.fromEntries(Array(300).fill('').entries()));
-  // A new descriptor gets the lowest free number.
-  const fd = openSync(join(folder, '0'), 'r');
-  closeSync(fd);
-  expect(fd).toBeLessThan(300);
-});
+it.skipIf(process.platform === 'win32')(
+  'closes each file, because an image has more than a process may keep open',
+  async () => {
+    const before = readdirSync('/dev/fd').length;
+    await extract(Object.fromEntries(Array(100).fill('').entries()));
+    expect(readdirSync('/dev/fd').length - before).toBeLessThan(50);
+  },
+);
