@@ -1,10 +1,15 @@
 import { expect, it } from 'vitest';
 import { normalizeTeamName } from './team-names.ts';
 
-it.each(['team 1', 'Team1', 'TEAM  1', 'Team_1', 'Team-01', 'Team #1', 'Team\u00a01'])(
+it.each(['team 1', 'Team1', 'TEAM  1', 'Team_1', 'Team-01', 'Team 001', 'Team #1', 'Team\u00a01'])(
   'takes "%s" for Team 1',
   (name) => expect(normalizeTeamName(name)).toBe(normalizeTeamName('Team 1')),
 );
+
+it.each([
+  ['Raft Riders', 'raft_riders'],
+  ['1 - A', '1a'],
+])('takes "%s" for "%s"', (a, b) => expect(normalizeTeamName(a)).toBe(normalizeTeamName(b)));
 
 it.each([
   ['Team 1 2', 'Team 12'],

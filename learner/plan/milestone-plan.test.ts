@@ -122,12 +122,27 @@ it.each([
   [4, ['11', '19'], '--weeks is 4, but the core path takes 3 weeks'],
   [8, ['11', '11'], '--milestones lists the same milestone twice: 11.'],
   [8, ['11', 'Operators'], '--milestones lists the same milestone twice: 11 and Operators.'],
+  [8, ['etcd', '11', '19'], '--milestones lists the same milestone twice: etcd and 19.'],
   [8, ['3'], '--milestones lists 3, which is on the core path'],
   [8, ['watches'], '--milestones lists watches, which is on the core path'],
   [8, ['20'], '--milestones lists "20", but there is no such milestone.'],
   [8, ['raft'], '--milestones lists "raft", but there is no such milestone.'],
 ])('rejects %i weeks with the milestones %j', (length, chosen, message) => {
   expect(() => plan(length, chosen)).toThrow(message);
+});
+
+it.each([
+  [4, ['11', '19'], 'Use --weeks 5,'],
+  [8, ['raft'], 'operators  Write an operator'],
+])('says what to use instead of %i weeks with the milestones %j', (length, chosen, advice) => {
+  const error = expect.objectContaining({ fix: expect.stringContaining(advice) });
+  expect(() => plan(length, chosen)).toThrow(error);
+});
+
+it('numbers the weeks from 1, and lists their lessons apart from their exercises', () => {
+  const weeks = plan(2);
+  expect(weeks.map(({ number }) => number)).toEqual([1, 2]);
+  expect(weeks[0]!.lessons).not.toContain('start/warm-up');
 });
 
 it('matches the milestones and hours in docs/plan.md', () => {
