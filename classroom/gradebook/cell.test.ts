@@ -4,7 +4,14 @@ import type { JobSummary, StoredWork } from '../store/parse-rows.ts';
 import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
 import { shareUploads } from '../testing/fake-teams.ts';
 import { describeBetterAttempt, scoreAttempt } from './better-attempts.ts';
-import { getShareByTests, listAllGroups, type ShareCalculator } from './cell.ts';
+import {
+  getDatedAttempt,
+  getShareByTests,
+  isDecided,
+  listAllGroups,
+  type ShareCalculator,
+  takesPenalty,
+} from './cell.ts';
 import { computeGradebook, type GradebookInput, type GradebookRow } from './gradebook.ts';
 import type { GradingRules } from './grading-rules.ts';
 
@@ -15,6 +22,7 @@ const rules: GradingRules = {
   dueMs: 1000,
   late: { percentPerDay: 50, graceMinutes: 0, atMostPercent: 100 },
 };
+const twoExercises = [...rules.exercises, { id: 'etcd/lease', title: 'Lease', points: 10 }];
 const unfinished: Readonly<Record<string, Partial<JobSummary>>> = {
   waiting: { done: false, status: null },
   error: { status: 'error', aside: 'The tests crashed.' },
@@ -27,14 +35,11 @@ const getShare: ShareCalculator = (_, job, groups) =>
     .reduce((share, { points }) => share + points / 100, getShareByTests(job));
 
 interface Options
-  extends Partial<Pick<GradingRules, 'attempts' | 'count'>>,
+  extends Partial<Pick<GradingRules, 'attempts' | 'count' | 'exercises' | 'groupPoints'>>,
     Partial<GradebookInput> {}
 
 /** Grades Ada's attempts, such as `6, 8 late, waiting`. A late one loses half of its points. */
-function grade(
-  history: string,
-  { attempts = 'last', count = 'tests', ...input }: Options = {},
-): GradebookRow {
+function grade(history: string, options: Options = {}): GradebookRow {
   const results = history.split(', ').map((text) => text.split(' '));
   const jobs = results.map(([result], index) =>
     createFakeJob(`${index}`, {
@@ -58,8 +63,8 @@ function grade(
     [ada],
     works.map(({ attempt }) => `ada-${attempt}`),
   );
-  const all = { learners: [ada], works, jobs, uploads, overrides: [], getShare, ...input };
-  return computeGradebook({ ...rules, attempts, count }, all).rows[0]!;
+  const all = { learners: [ada], works, jobs, uploads, overrides: [], getShare, ...options };
+  return computeGradebook({ ...rules, ...options }, all).rows[0]!;
 }
 
 const gradeCell = (...args: Parameters<typeof grade>) => grade(...args).cells[0]!;
@@ -93,6 +98,7 @@ describe('manual points', () => {
   ])('with beforeLateness %s turn 9 late points into %d', (beforeLateness, points) => {
     const cell = gradeCell('2 late', { overrides: [mark(9, 1, { beforeLateness })] });
     expect(cell).toMatchObject({ points, earned: 2 });
+    expect(takesPenalty(cell)).toBe(points < 9);
     expect(cell.override).toEqual({ points: 9, reason: '', beforeLateness });
   });
 
@@ -198,6 +204,7 @@ it.each<[string, Options, object | null]>([
   ['8 late', { overrides: [mark(6, 1)] }, { attempt: 1, points: 3, pointsIfOnTime: 6 }],
   ['error, 2', { overrides: [mark(6, 2)] }, { attempt: 1, points: 6, pointsIfOnTime: 6 }],
   ['error, 2', {}, null],
+  ['error, 2', { exercises: twoExercises }, null],
   ['waiting', {}, null],
 ])('says what choosing the first attempt of %s would earn (%#)', (history, options, expected) => {
   expect(scoreAttempt(grade(history, options), 1)).toEqual(expected);
@@ -229,4 +236,22 @@ it('says if the file that counts is the stub', () => {
 it("names the unit that earns points, unless it's the test", () => {
   expect(gradeCell('6', { count: 'steps' }).count).toBe('steps');
   expect(gradeCell('6').count).toBeUndefined();
+});
+
+it.each([
+  ['the exercise', mark(9, 1, { worth: 20 })],
+  ['a test group', { ...markGroup('a', 9), worth: 20 }],
+])('holds the grade if %s is no longer worth what it was when it was marked', (_, override) => {
+  const cell = gradeCell('2', { overrides: [override], groupPoints: { [exercise]: { a: 50 } } });
+  expect(cell).toMatchObject({ held: true, override: null });
+  expect(listAllGroups(cell)).toEqual([]);
+  expect(isDecided(cell)).toBe(false);
+});
+
+it('dates work that has not changed by the upload that first had it', () => {
+  const second = { name: 'ada-2', unchangedSince: { [exercise]: 1 } };
+  const cell = gradeCell('6, 6 late', { uploads: shareUploads([ada], ['ada-1', second]) });
+  expect(cell).toMatchObject({ attempt: 2, points: 6 });
+  expect(getDatedAttempt(cell)).toBe(1);
+  expect(getDatedAttempt(gradeCell('6, 6 late'))).toBe(2);
 });

@@ -83,3 +83,16 @@ it("asks about each former member of a team from 0.11.0, unless they've dropped 
   await week.store.data.adjustments.append('overrides', copies);
   expect(await listQuestions(week)).toMatchObject([{ learners: ['ada'] }, { learners: ['ben'] }]);
 });
+
+it('offers a bonus in percent as a bonus, even if the exercise is worth more by now', async () => {
+  const [question] = await listQuestions(await joinMarkedTeams(6, { percent: 120, worth: 5 }));
+  expect(question!.remedy).toMatch(/120%.* --bonus/);
+});
+
+it('asks each team its own question', async () => {
+  const week = await FakeClass.open('A: ada, B: ben, C: cy, D: dee', ['ada', 'ben', 'cy', 'dee']);
+  for (const [points, team] of ['A', 'B', 'C', 'D'].entries()) await week.override(team, points);
+  await week.regrade('A: ada ben, C: cy dee');
+  const asked = (await listQuestions(week)).map(({ learners }) => learners.join(' '));
+  expect(asked).toEqual(['ada ben', 'cy dee']);
+});

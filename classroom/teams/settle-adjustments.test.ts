@@ -57,6 +57,15 @@ describe('manual points', () => {
     expect(await week.readPoints()).toEqual(held);
   });
 
+  it('a half that was marked after a split holds the grade when the team reunites', async () => {
+    const week = await FakeClass.open(roster, ['ada.zip', 'ben.zip']);
+    await week.override('Red', 7);
+    await week.regrade('Pink: ada, Red: ben, Blue: cy');
+    await week.override('Pink', 5);
+    await week.regrade(roster);
+    expect(await week.readPoints()).toEqual({ ada: 'held', ben: 'held' });
+  });
+
   async function listAdasPoints(week: FakeClass): Promise<string[]> {
     const active = await readActiveOverrides(week.store.data);
     return active
@@ -83,6 +92,7 @@ describe('manual points', () => {
     expect(await listAdasPoints(week), 'another group settles nothing').toEqual(['b 3']);
     await week.override('Red', 6);
     expect(await week.readPoints()).toEqual({ ada: 6, ben: 6, cy: 6 });
+    expect(await listAdasPoints(week), 'still on record').toEqual(['a 1', 'a 2', 'all 6', 'b 3']);
     expect((await week.gradebook()).questions).toEqual([]);
   });
 
@@ -106,6 +116,7 @@ describe('extensions, in days', () => {
     ["the team's doesn't shorten a member's own", 'ada 5, Red 2', { ada: '5d', ben: '2d' }],
     ["the team's lengthens a member's own", 'ada 1, Red 2', { ada: '2d', ben: '2d' }],
     ['a member can be given a shorter one', 'Red 2, ada 1', { ada: '1d', ben: '2d' }],
+    ['her own can be shortened too', 'Red 2, ada 5, ada 1', { ada: '1d', ben: '2d' }],
     ['a team can be given a shorter one', 'Red 5, Red 2', { ada: '2d', ben: '2d' }],
     ["removing the team's leaves a member's own", 'ada 1, Red 2, Red none', { ada: '1d' }],
     ["removing her own restores the team's", 'Red 2, ada 5, ada none', { ada: '2d', ben: '2d' }],
@@ -114,6 +125,15 @@ describe('extensions, in days', () => {
   ])('%s: %s', async (_, steps, expected) => {
     const week = await extend(steps);
     expect(await week.readExtensions()).toEqual(expected);
+    expect((await week.gradebook()).questions).toEqual([]);
+  });
+
+  it("a new one replaces the old team's, even after that team has split", async () => {
+    const week = await FakeClass.open(roster, ['ada.zip', 'ben.zip']);
+    await week.extend('Red', 5);
+    await week.regrade('Red: ada, Blue: ben cy');
+    await week.extend('Red', 2);
+    expect(await week.readExtensions()).toEqual({ ada: '2d', ben: '5d', cy: '5d' });
     expect((await week.gradebook()).questions).toEqual([]);
   });
 

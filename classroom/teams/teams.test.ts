@@ -36,3 +36,31 @@ it('has no team for a student who has dropped the class', () => {
   expect(teams.get('ben')).toBeNull();
   expect(teams.listEntries('ben')).toEqual([]);
 });
+
+it('lets a student without a team hold all her uploads, starting with the one that counts', () => {
+  const teams = createFakeTeams('ada', ['ada-1.zip', 'ada-2.zip']);
+  expect(teams.listEntries('ada', 1)).toEqual(['ada-1.zip', 'ada-2.zip']);
+});
+
+it.each([
+  ['ada.zip', {}, ['ada.zip']],
+  ['ada-final.zip', { 'ada.zip': ['ada-final.zip'] }, []],
+])(
+  'recognizes an entry that has gained a second upload and is called %s',
+  (name, renames, newWork) => {
+    const before = createFakeTeams('ada', [{ name: 'ada.zip', key: 'first' }]);
+    const after = createFakeTeams(
+      'ada',
+      ['first', 'second'].map((key) => ({ name, key })),
+    );
+    expect(Object.fromEntries(before.findRenames(after))).toEqual(renames);
+    expect(before.listNewWork(after)).toEqual(newWork);
+  },
+);
+
+it("doesn't take an entry for renamed while it still has one of its uploads", () => {
+  const first = { name: 'ada.zip', key: 'first' };
+  const before = createFakeTeams('ada ben', [first, { name: 'ada.zip', key: 'second' }]);
+  const after = createFakeTeams('ada ben', [first, { name: 'ben.zip', key: 'second' }]);
+  expect(before.findRenames(after).size).toBe(0);
+});
