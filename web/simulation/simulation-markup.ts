@@ -99,7 +99,7 @@ export function controlsMarkup(state: SimulationState): Markup {
   const { choices = [], challenge } = getCurrentMoment(state) ?? {};
   const hasChoices = state.moments.some((frame) => frame.choices.length > 0);
   // The challenge scrolls on a phone, so the keyboard has to reach it.
-  return markup`<div class="simulation-challenge${challenge?.isWon ? ' won' : ''}"${challenge && markup` tabindex="0"`} aria-live="polite">${challenge?.text ?? ''}</div>
+  return markup`<div class="simulation-challenge${challenge?.isWon ? ' won' : ''}"${challenge !== undefined && markup` tabindex="0"`} aria-live="polite">${challenge?.text ?? ''}</div>
 <div class="simulation-buttons">${[
     button('reset', state.inputs.length > 0 || state.seed > 1),
     button('back', state.position > 0),
