@@ -112,6 +112,10 @@ const courseConfig = defineConfig({
       { name: 'slow', description: 'Files that take too long for npm test: npm run test:e2e' },
       { name: 'nightly', description: 'Extra cases of slow tests: npm run test:all' },
       { name: 'release', description: 'Nightly cases that npm run test:changed leaves out' },
+      {
+        name: 'skips-on-purpose',
+        description: "Files that test skipping, so their skips don't count",
+      },
     ],
     // From quick to slow, which is the order that `--bail` runs them in.
     projects: [

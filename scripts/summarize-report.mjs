@@ -36,7 +36,10 @@ function createFilter(args) {
   const pattern = new RegExp(testNamePattern);
   const matchesTag = (tags) =>
     tag.startsWith('!') ? !tags.includes(tag.slice(1)) : tags.includes(tag);
-  return ({ fullName, tags }) => pattern.test(fullName) && (tag === undefined || matchesTag(tags));
+  return ({ fullName, tags }) =>
+    !tags.includes('skips-on-purpose') &&
+    pattern.test(fullName) &&
+    (tag === undefined || matchesTag(tags));
 }
 
 /**

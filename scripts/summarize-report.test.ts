@@ -11,6 +11,7 @@ const assertionResults = [
   { fullName: 'needs etcd', status: 'skipped', tags: ['slow'] },
   { fullName: 'needs Firefox', status: 'skipped', tags: ['nightly'] },
   { fullName: 'needs WebKit', status: 'skipped', tags: ['nightly', 'release'] },
+  { fullName: 'shows that etcd can be skipped', status: 'skipped', tags: ['skips-on-purpose'] },
 ];
 
 it.each([

@@ -53,13 +53,14 @@ describe('zstd', () => {
     expect(isCompressed(await saveFrame())).toBe(true);
   });
 
-  it.runIf(hasZstd)('is read where Node supports it', async () => {
-    expect(await listNames(await saveFrame())).toEqual(['bin/sh']);
-  });
-
-  it.skipIf(hasZstd)('is named as the problem where Node lacks it', async () => {
-    await expect(listNames(await saveFrame())).rejects.toThrow(
-      `zstd, which Node.js ${process.versions.node} can't read`,
-    );
-  });
+  if (hasZstd)
+    it('is read where Node supports it', async () => {
+      expect(await listNames(await saveFrame())).toEqual(['bin/sh']);
+    });
+  else
+    it('is named as the problem where Node lacks it', async () => {
+      await expect(listNames(await saveFrame())).rejects.toThrow(
+        `zstd, which Node.js ${process.versions.node} can't read`,
+      );
+    });
 });

@@ -1,3 +1,4 @@
+// @module-tag skips-on-purpose
 import * as vitest from 'vitest';
 import { expect } from 'vitest';
 import { collectTests } from './collect-tests.ts';
