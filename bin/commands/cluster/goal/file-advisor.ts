@@ -58,7 +58,11 @@ export class FileAdvisor {
     if (suspects.length === 0) return undefined;
     const decisions = getStageRules(rules, index)?.decisions;
     const calls = await readDecisions(cluster, decisions, 'read').catch(() => []);
-    return formatOffer(goal, suspects, calls, this.actions);
+    return formatOffer(
+      goal,
+      { isSetUp: !this.judge.isBetweenStages, suspects, calls },
+      this.actions,
+    );
   }
 
   #describeReferenceRuns(index: number): string[] {

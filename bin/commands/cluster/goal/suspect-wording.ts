@@ -10,35 +10,55 @@ export interface RestartActions {
   withOwnFiles(): string;
 }
 
+/** A stage that keeps failing, and the learner's files that have a say in it. */
+interface FailingStage {
+  /** False if the setup failed, so that the learner hasn't tried a fix yet. */
+  readonly isSetUp: boolean;
+  readonly suspects: readonly string[];
+  readonly calls: readonly DecidedCall[];
+}
+
 /** Says how to find out whether the learner's files keep a stage from passing. */
-export function formatOffer(
-  { name, throwaway }: Goal,
-  suspects: readonly string[],
-  calls: readonly DecidedCall[],
-  actions: RestartActions,
-): string {
-  const experiment = throwaway
-    ? t(
-        "To find out, begin this stage again with the reference solutions: {action}. You'll have to redo your fix, but your files won't change.",
-        { action: actions.withReferences() },
-      )
-    : t(
-        "To find out, run `npx course cluster down` and `npx course cluster up --references`, and start over with `npx course cluster goal {name} --restart`. You'll have to redo your fixes. If the same ones then pass, look at your {files} first: `console.log` output appears in `npx course cluster logs`. To go back to your files, restart the cluster without `--references`.",
-        { name, files: formatFiles(suspects) },
-      );
+export function formatOffer(goal: Goal, stage: FailingStage, actions: RestartActions): string {
   return [
-    `## ${t('Is it your fix or your code?')}`,
+    `## ${stage.isSetUp ? t('Is it your fix or your code?') : t('Is it your code?')}`,
     t('This cluster runs your own files, and a file can have a bug that its tests miss.'),
-    ...suspects.flatMap((id) => formatRecentCalls(id, calls)),
-    experiment,
+    ...stage.suspects.flatMap((id) => formatRecentCalls(id, stage)),
+    describeExperiment(goal, stage, actions),
   ].join('\n\n');
 }
 
+function describeExperiment(
+  { name, throwaway }: Goal,
+  { isSetUp, suspects }: FailingStage,
+  actions: RestartActions,
+): string {
+  const values = { name, files: formatFiles(suspects), action: actions.withReferences() };
+  if (!throwaway)
+    return t(
+      "To find out, run `npx course cluster down` and `npx course cluster up --references`, and start over with `npx course cluster goal {name} --restart`. You'll have to redo your fixes. If the same ones then pass, look at your {files} first: `console.log` output appears in `npx course cluster logs`. To go back to your files, restart the cluster without `--references`.",
+      values,
+    );
+  return isSetUp
+    ? t(
+        "To find out, begin this stage again with the reference solutions: {action}. You'll have to redo your fix, but your files won't change.",
+        values,
+      )
+    : t(
+        'To find out, set up the next stage with the reference solutions: {action}. If that works, suspect your {files}.',
+        values,
+      );
+}
+
 /** Leaves out each call's meaning, which is written for a stage that has passed. */
-function formatRecentCalls(id: string, calls: readonly DecidedCall[]): string[] {
+function formatRecentCalls(id: string, { isSetUp, calls }: FailingStage): string[] {
   const blocks = calls.filter(({ exercise }) => exercise === id).map(formatCallBlock);
   if (blocks.length === 0) return [];
-  return [t('In this stage, your {file} decided:', { file: formatFiles([id]) }), ...blocks];
+  const file = formatFiles([id]);
+  const heading = isSetUp
+    ? t('In this stage, perhaps before your fix, your {file} decided:', { file })
+    : t('During the setup, your {file} decided:', { file });
+  return [heading, ...blocks];
 }
 
 export function describeReferenceStage(actions: RestartActions): string {
