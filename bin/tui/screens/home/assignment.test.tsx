@@ -18,6 +18,20 @@ async function renderWithAssignment(exercise: string, now: string): Promise<Test
   return renderApp({ outline, progress: partialProgress }, small);
 }
 
+async function createOverdueOutline() {
+  const resolve = async (exercise: string, due: string) => {
+    const text = JSON.stringify({ exercises: [exercise], due });
+    const assignment = await readAssignment({ text, path: '' }, catalog);
+    return withAssignment(fixtureOutline, assignment, Date.parse('2027-01-10'));
+  };
+  const lastWeek = await resolve('apiserver/registry', '2027-01-08T12:00Z');
+  return {
+    ...(await resolve('etcd/watch', '2027-01-15T12:00Z')),
+    assignmentChoice: 'Following week-04.json, not week-03.json, week-02.json, week-01.json.',
+    overdue: [{ file: 'week-03.json', assignment: lastWeek.assignment! }],
+  };
+}
+
 it('shows the assignment with its deadline and remaining work, and c continues it', async () => {
   const app = await renderWithAssignment('apiserver/registry', '2027-01-10');
   const map = await app.lastFrame();
@@ -29,20 +43,16 @@ it('shows the assignment with its deadline and remaining work, and c continues i
 });
 
 it("keeps the deadline in view among many files, and lists last week's unfinished work", async () => {
-  const resolve = async (exercise: string, due: string) => {
-    const text = JSON.stringify({ exercises: [exercise], due });
-    const assignment = await readAssignment({ text, path: '' }, catalog);
-    return withAssignment(fixtureOutline, assignment, Date.parse('2027-01-10'));
-  };
-  const lastWeek = await resolve('apiserver/registry', '2027-01-08T12:00Z');
-  const outline = {
-    ...(await resolve('etcd/watch', '2027-01-15T12:00Z')),
-    assignmentChoice: 'Following week-04.json, not week-03.json, week-02.json, week-01.json.',
-    overdue: [{ file: 'week-03.json', assignment: lastWeek.assignment! }],
-  };
+  const outline = await createOverdueOutline();
   const map = await renderApp({ outline, progress: partialProgress }, small).lastFrame();
   expect(map).toMatch(/Assignment due .* Jan.*1 exercise left/);
   expect(map).toMatch(/Overdue: .*npx course hand-in --assignment week-03.json.*Optimistic/s);
+});
+
+it('shows the whole command for an overdue week when the list is narrow', async () => {
+  const outline = await createOverdueOutline();
+  const app = renderApp({ outline, progress: partialProgress }, { columns: 112, rows: 30 });
+  expect(await app.lastFrame()).toMatch(/npx course hand-in --assignment.*week-03\.json/s);
 });
 
 it('suggests submitting once all exercises pass', async () => {

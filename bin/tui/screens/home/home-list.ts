@@ -29,6 +29,7 @@ import {
   pickable,
   span,
   truncateLine,
+  wrapLine,
 } from '../../../../text/index.ts';
 import { joinWithAnd, t } from '../../../../text/messages.ts';
 import { difficultyLabel, kindLabel, paddedKindLabel } from '../../components/item-labels.ts';
@@ -37,7 +38,7 @@ import { corePathSymbol, statusLabel, statusSymbol } from '../../components/symb
 import { formatExerciseProgress, type ScreenContext } from '../../session/screen-context.ts';
 import { formatReachedCount } from '../goal/goal-state.ts';
 import { getAssignmentScores } from './assignment-lines.ts';
-import { homeLayout } from './home-layout.ts';
+import { type HomeLayout, homeLayout } from './home-layout.ts';
 import {
   type Entry,
   entryComponent,
@@ -79,10 +80,11 @@ const layOutList = memoizeLast(
     listing: Listing,
   ): HomeList<Entry> => {
     const items: HomeList<Entry>['items'][number][] = [];
+    const { width, height } = measureList({ size, screenReader });
     let line = 0;
     for (const { title, entries, command } of getSections({ outline, goals, progress }, listing)) {
       line += line === 0 ? 1 : 2;
-      if (command) line += 1;
+      line += commandLines(command, width).length;
       for (const item of entries) {
         const searchText = foldForSearch(`${entryTitle(item)} ${title} ${item.id}`);
         const component = entryComponent(item, outline) ?? title;
@@ -91,13 +93,16 @@ const layOutList = memoizeLast(
       }
     }
     const findByTopic = (query: string) => selectTopic(goals, query).map(({ name }) => name);
-    return { items, findByTopic, length: line, height: listHeight({ size, screenReader }) };
+    return { items, findByTopic, length: line, height };
   },
 );
 
-function listHeight(context: Pick<ScreenContext, 'size' | 'screenReader'>): number {
+/** Returns the space inside the list's margins or border. */
+function measureList(context: Pick<ScreenContext, 'size' | 'screenReader'>): HomeLayout['list'] {
   const { shape, list } = homeLayout(context);
-  return shape === 'small' ? list.height : list.height - 2;
+  return shape === 'small'
+    ? { width: list.width - 2, height: list.height }
+    : { width: list.width - 4, height: list.height - 2 };
 }
 
 export function selectedEntry(state: HomeState, context: ScreenContext): Entry | undefined {
@@ -115,7 +120,8 @@ interface RowOptions {
 }
 
 /** Renders the visible part of the list. */
-export function listLines(state: HomeState, context: ScreenContext, width: number): Line[] {
+export function listLines(state: HomeState, context: ScreenContext): Line[] {
+  const { width, height } = measureList(context);
   const showsAll = isAllShown(state, context);
   const query = state.search?.query ?? '';
   const options = {
@@ -129,12 +135,16 @@ export function listLines(state: HomeState, context: ScreenContext, width: numbe
     .flatMap((section, index): Line[] => [
       ...(index > 0 ? [[]] : []),
       sectionLine(section, options),
-      ...(section.command ? [truncateLine([span(section.command, 'note')], width)] : []),
+      ...commandLines(section.command, width),
       ...section.entries.map((entry) =>
         pickable(entryLine(entry, options), 'row', `${entry.kind} ${entry.id}`, 'enter'),
       ),
     ])
-    .slice(state.top, state.top + listHeight(context));
+    .slice(state.top, state.top + height);
+}
+
+function commandLines(command: string | undefined, width: number): Line[] {
+  return command ? wrapLine([span(command, 'note')], width) : [];
 }
 
 function sectionLine(

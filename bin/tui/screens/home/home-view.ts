@@ -179,11 +179,7 @@ function arrangePanels(
   if (layout.shape === 'small')
     return [
       ...fitBlock(drawSmallMap(visibleContext, component), map.width, map.height),
-      ...fitBlock(
-        indentLines(listLines(state, context, list.width - 2), ' '),
-        list.width,
-        list.height,
-      ),
+      ...fitBlock(indentLines(listLines(state, context), ' '), list.width, list.height),
       ...fitBlock(
         indentLines([listBottomRule(state, context, list.width - 2), ...details], ' '),
         layout.details.width,
@@ -203,7 +199,7 @@ function arrangePanels(
     title: [span(t('Contents'), 'strong')],
     note: moreIndicator(state, context),
     below: legendOf(state, context),
-    lines: listLines(state, context, list.width - 4),
+    lines: listLines(state, context),
     ...list,
     focused: true,
   });
