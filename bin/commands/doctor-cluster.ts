@@ -5,6 +5,7 @@ import {
   examinePods,
   explainWhyImagesCannotRun,
   findCluster,
+  findIsolation,
   requireNftables,
 } from '../../cluster/index.ts';
 import { MachineFault } from '../../grader/index.ts';
@@ -86,7 +87,8 @@ export function checkImages(): DoctorFinding {
     return { name, state: 'good', found, advice: null };
   }
   const found = `${missing.message} This only affects npx course cluster load`;
-  return { name, state: 'note', found, advice: missing.fix };
+  // Without bubblewrap, `fix` only refers to this command.
+  return { name, state: 'note', found, advice: findIsolation().advice ?? missing.fix };
 }
 
 /** Loads a few rules in a throwaway network namespace. */

@@ -141,3 +141,8 @@ it.runIf(findOnPath('bwrap'))(
     expect(sandboxWithoutNode.found).toContain('Node failed to start inside bubblewrap');
   },
 );
+
+it.runIf(findOnPath('bwrap'))('says how to get bubblewrap working for real images', () => {
+  const { images } = runDoctor(withFailingProgram('bwrap', 'Creating new namespace failed'));
+  expect(images).toMatchObject({ state: 'note', advice: expect.stringContaining('namespaces') });
+});
