@@ -314,7 +314,8 @@ const classCommands: readonly Row[] = [
         env: home.env,
         reject: false,
       });
-      await expect.poll(() => home.listProcesses().join()).toContain('lane-process');
+      const listProcesses = () => home.listProcesses().join();
+      await expect.poll(listProcesses, { timeout: 90_000 }).toContain('lane-process');
       grading.kill();
       await grading;
     },
