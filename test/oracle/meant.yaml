@@ -113,6 +113,10 @@ network:
   - why: Nothing here uses a VolumeAttributesClass, so no finalizer protects it.
     subject: ^volume-attributes-class$
     real: ^metadata\.(finalizers|deletion)
+  - why: The course warns of an Ingress that its router ignores. The real server doesn't know which classes are served.
+    subject: ^ingress$
+    kind: warnings
+    ours: ^this cluster's Ingress controller doesn't serve the class
   - why: The course has a default IngressClass, and the real apiserver alone has none.
     subject: ^ingress$
     ours: 'ingressClassName: "course"'
