@@ -1,25 +1,25 @@
 import { basename, dirname } from 'node:path';
-import { describeOutdatedOverrides } from './adjustments/outdated-overrides.ts';
+import { formatNameList } from './common/format-name-list.ts';
 import type {
   ClassSubmissions,
   LearnerSubmissions,
   LoadedAttempt,
 } from './discovery/class-submissions.ts';
+import { collectEvidence } from './discovery/evidence.ts';
 import { formatLearner } from './discovery/format-learner.ts';
+import { isLate } from './discovery/grade-issues.ts';
 import { describeOlderAddition } from './discovery/list-notes.ts';
-import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/read-class.ts';
-import { listTakenFrom, rediscoverSubmissions } from './discovery/rediscover-submissions.ts';
+import { describeOutdatedOverrides } from './discovery/outdated-overrides.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { createRows, readStoredTimes, saveQuestions } from './enroll.ts';
-import { collectEvidence } from './gradebook/evidence.ts';
 import { getQuestionKey, type Question } from './gradebook/questions.ts';
 import { keepDates, keepResults } from './keep-results.ts';
-import { formatNameList } from './pages/format-name-list.ts';
+import { loadStoredClass, type ReadClassOptions, readClass } from './reading/read-class.ts';
+import { listTakenFrom, rediscoverSubmissions } from './reading/rediscover-submissions.ts';
 import { restoreCells } from './setup/saved-roster.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { olderClassError } from './store/migration/unsaved-setup.ts';
 import { keepWithWork, readActiveOverrides } from './teams/read-teams.ts';
-import { isLate } from './unparsed/grade-issues.ts';
 
 /** The students whose added work was enrolled, and what to tell the teacher about them. */
 export interface EnrolledAdditions {

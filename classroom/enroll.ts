@@ -1,26 +1,26 @@
 import type { Exercise } from '../exercises/index.ts';
 import { loadSuiteCode } from '../grader/hosting.ts';
-import { describeOutdatedOverrides } from './adjustments/outdated-overrides.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { isSameZone } from './assignment/time-zone.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './discovery/class-submissions.ts';
 import { listUploadTimes } from './discovery/class-submissions.ts';
 import { describeAttemptProblems, describeUnrelatedFiles } from './discovery/describe-attempt.ts';
+import { collectEvidence, findSubmissionTime } from './discovery/evidence.ts';
 import {
   type ExerciseFileResult,
   findExerciseFiles,
   hasOnlyUnrelatedFiles,
 } from './discovery/find-exercise-files.ts';
-import type { Findings } from './discovery/findings.ts';
 import { describeOtherAssignment } from './discovery/other-assignment.ts';
-import { loadStoredClass, type ReadClassOptions, readClass } from './discovery/read-class.ts';
+import { describeOutdatedOverrides } from './discovery/outdated-overrides.ts';
 import type { StoredTimeLookup } from './discovery/resolve-submission-times.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
-import { getAttemptNumber } from './gradebook/attempts.ts';
-import { collectEvidence, findSubmissionTime } from './gradebook/evidence.ts';
 import { type Question, toStoredQuestions } from './gradebook/questions.ts';
 import { graderVersion } from './grading/grader-version.ts';
 import { hashBytes } from './intake/hash-tree.ts';
+import type { Findings } from './reading/findings.ts';
+import { loadStoredClass, type ReadClassOptions, readClass } from './reading/read-class.ts';
+import { getAttemptNumber } from './store/attempts.ts';
 import type { ClassData } from './store/class-data.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { NewJob } from './store/job-queue.ts';

@@ -1,14 +1,16 @@
 // The classroom's public API.
 
 export type { EarlyRequest } from './adjustments/early-requests.ts';
+export type { Recipients } from './adjustments/recipients.ts';
 export type { Assignment } from './assignment/assignment.ts';
-export { ClassInputError, NoClassError } from './assignment/class-input-error.ts';
 export { formatDateTime } from './assignment/format-date-time.ts';
 export { computeLateness } from './assignment/late-policy.ts';
-export { fillOutOption, formatOutOption } from './assignment/out-option.ts';
+export { formatLearnerName, formatLearners } from './assignment/learner-name.ts';
 export type { CourseClass } from './class.ts';
-export type { Findings } from './discovery/findings.ts';
-export type { Preview } from './discovery/preview.ts';
+export type { ClassRun } from './class-run.ts';
+export { ClassInputError, NoClassError } from './common/class-input-error.ts';
+export { fillOutOption, formatOutOption } from './common/out-option.ts';
+export { readInputBytes } from './common/read-input-bytes.ts';
 export { archiveFormats, type ExportFormat, exportFormats } from './export/formats.ts';
 export type { GradeChange } from './gradebook/changes.ts';
 export { findOverride, getCell } from './gradebook/get-cell.ts';
@@ -26,14 +28,12 @@ export {
 export { formatSignature, handInFileName, maxSignatureLength } from './intake/signature.ts';
 export * from './lazy.ts';
 export type { MergeReport } from './merge/class-merge.ts';
-export { formatLearnerName, formatLearners } from './people/learner-name.ts';
-export type { ClassRun } from './setup/class-run.ts';
-export { readInputBytes } from './setup/read-input-bytes.ts';
+export type { Findings } from './reading/findings.ts';
+export type { Preview } from './reading/preview.ts';
 export type { RunRequest } from './setup/run-request.ts';
 export type { ClassProgress } from './store/job-queue.ts';
 export type { ClassStatus } from './store/postgres/class-status.ts';
 export { isXlsx } from './tables/encoding.ts';
-export type { Recipients } from './teams/recipients.ts';
 export { termFormats } from './term/formats.ts';
 export { parsePoints } from './term/parse-mark.ts';
 export type { TermRequest } from './term/summarize-term.ts';

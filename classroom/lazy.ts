@@ -3,8 +3,8 @@
 import type { Exercise } from '../exercises/index.ts';
 import { lazy } from '../platform/index.ts';
 import type { Assignment } from './assignment/assignment.ts';
+import type { ClassRun } from './class-run.ts';
 import type { ClassMerge } from './merge/class-merge.ts';
-import type { ClassRun } from './setup/class-run.ts';
 import type { RunRequest } from './setup/run-request.ts';
 
 /** Parses a calendar day into the form `2027-01-11`. Throws ClassInputError. */
@@ -24,7 +24,7 @@ export const findLearnerCell = lazy(
 
 /** Finds the student or the team that a teacher names. Throws ClassInputError. */
 export const findRecipients = lazy(
-  async () => (await import('./teams/recipients.ts')).findRecipients,
+  async () => (await import('./adjustments/recipients.ts')).findRecipients,
 );
 
 /** Lists the marking that needs another look after a run or a merge. */
@@ -72,7 +72,7 @@ export async function prepareRun(
   request: RunRequest,
   catalog: readonly Exercise[],
 ): Promise<ClassRun> {
-  return (await import('./setup/class-run.ts')).ClassRun.prepare(request, catalog);
+  return (await import('./class-run.ts')).ClassRun.prepare(request, catalog);
 }
 
 /** Opens a colleague's copy of a class without changing it. Throws ClassInputError. */

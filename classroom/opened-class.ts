@@ -11,27 +11,27 @@ import {
   scoreFraction,
 } from '../grader/index.ts';
 import { decodeText } from '../text/index.ts';
-import { addMarking } from './adjustments/add-marking.ts';
-import { ClassInputError } from './assignment/class-input-error.ts';
 import { formatDateTime } from './assignment/format-date-time.ts';
+import type { GradingRules } from './assignment/grading-rules.ts';
 import { getExtendedDueMs } from './assignment/late-policy.ts';
-import { getAttemptNumber } from './gradebook/attempts.ts';
+import { ClassInputError } from './common/class-input-error.ts';
+import { fileExists, tolerate } from './common/file-errors.ts';
+import { addMarking } from './gradebook/add-marking.ts';
 import { getShareByTests } from './gradebook/cell.ts';
 import type { GradedJob } from './gradebook/describe-job-change.ts';
 import { computeGradebook, type Gradebook, type GradebookRow } from './gradebook/gradebook.ts';
-import type { GradingRules } from './gradebook/grading-rules.ts';
 import { listPenalties, type Penalties } from './gradebook/penalties.ts';
 import { listRunFailures, type RunFailure } from './gradebook/run-failures.ts';
-import { fetchTree } from './grading/fetch-tree.ts';
-import { describeUncertainGrades } from './pages/uncertain-times.ts';
+import { describeUncertainGrades } from './gradebook/uncertain-times.ts';
 import { type GradeUse, readGradedInputs } from './setup/graded-inputs.ts';
 import type { Staleness } from './setup/staleness.ts';
 import type { Override } from './store/adjustments.ts';
+import { getAttemptNumber } from './store/attempts.ts';
 import type { ClassStore } from './store/class-store.ts';
-import { fileExists, tolerate } from './store/file-errors.ts';
+import { readCorrectedUploads } from './store/corrections.ts';
+import { fetchTree } from './store/fetch-tree.ts';
 import type { StoredWork } from './store/parse-rows.ts';
 import { readSharedLog, readTeams } from './teams/read-teams.ts';
-import { readCorrectedUploads } from './times/corrections.ts';
 
 /**
  * Reads a class from its output directory: its rules, its grades and the learners' submissions.

@@ -4,11 +4,11 @@
 
 import { isInProgress } from '../grader/index.ts';
 import { CommentedFiles } from './adjustments/commented-files.ts';
-import { fillOutOptionInPage } from './assignment/out-option.ts';
+import { listShortfalls } from './adjustments/shortfalls.ts';
+import { fillOutOptionInPage } from './common/out-option.ts';
 import { type ExerciseSummary, summarizeExercise, TestTally } from './gradebook/class-summary.ts';
 import type { Gradebook, GradebookRow } from './gradebook/gradebook.ts';
 import { readReportedGoals } from './gradebook/reported-goals.ts';
-import { listShortfalls } from './gradebook/shortfalls.ts';
 import type { OpenedClass } from './opened-class.ts';
 import type { PageSources } from './page-sources.ts';
 import { renderClassPage } from './pages/class-page.ts';

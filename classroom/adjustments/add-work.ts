@@ -1,11 +1,11 @@
 import { join, sep } from 'node:path';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { formatLearnerName } from '../assignment/learner-name.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { loadUploadHistory } from '../discovery/upload-history.ts';
 import { packTree } from '../intake/pack-tree.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
 import { hashArchive } from '../setup/unpack.ts';
-import { readCorrectedUploads } from '../times/corrections.ts';
+import { readCorrectedUploads } from '../store/corrections.ts';
 import { identifyUpload } from '../times/upload-record.ts';
 import { parseSubmitted } from './correct-time.ts';
 import { findLearnerRow } from './find-learner-row.ts';

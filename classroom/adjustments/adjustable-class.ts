@@ -1,25 +1,25 @@
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { formatLearnerName } from '../assignment/learner-name.ts';
 import { parseExtension } from '../assignment/parse-extension.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { getCell } from '../gradebook/get-cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { OpenedClass } from '../opened-class.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
 import type { NewAdjustment } from '../store/adjustment-log.ts';
 import type { Override } from '../store/adjustments.ts';
 import { readActiveOverrides } from '../teams/read-teams.ts';
-import {
-  findRecipients,
-  type Recipients,
-  saveChange,
-  saveExtension,
-  type TeamChange,
-} from '../teams/recipients.ts';
 import { type AddWorkOptions, addWork } from './add-work.ts';
 import { CommentedFiles } from './commented-files.ts';
 import { type CorrectTimeOptions, correctTime, describeAttempts } from './correct-time.ts';
 import { findLearnerCell, findLearnerRow } from './find-learner-row.ts';
 import { splitLines } from './find-line.ts';
 import { type HistoryEntry, readHistory } from './history.ts';
+import {
+  findRecipients,
+  type Recipients,
+  saveChange,
+  saveExtension,
+  type TeamChange,
+} from './recipients.ts';
 import { createOverride, type SetPointsOptions } from './set-points.ts';
 
 /** A request about one learner, who may be named in any way that `findLearnerRow` accepts. */

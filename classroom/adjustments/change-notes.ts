@@ -1,7 +1,7 @@
+import { formatLearnerName } from '../assignment/learner-name.ts';
+import { formatNameList } from '../common/format-name-list.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
 import { CommentedFiles } from './commented-files.ts';
 
 /** Lists the marking that needs another look after a run or a merge. Call it before `takeChanges`. */

@@ -1,14 +1,14 @@
-import { ClassInputError } from '../assignment/class-input-error.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
+import { formatLearnerName } from '../assignment/learner-name.ts';
 import { parseDateTime } from '../assignment/parse-date-time.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { scoreAttempt } from '../gradebook/better-attempts.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
-import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { formatDeadline, formatSubmissionTime } from '../gradebook/penalties.ts';
 import { toCourseVersion } from '../grading/grader-version.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
-import { readCorrectedUploads } from '../times/corrections.ts';
+import { readCorrectedUploads } from '../store/corrections.ts';
 import type { CorrectedUpload } from '../times/decide-time.ts';
 import { decideTimes } from '../times/decide-time.ts';
 import { identifyUpload } from '../times/upload-record.ts';

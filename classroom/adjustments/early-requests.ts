@@ -6,25 +6,25 @@ import { basename, join } from 'node:path';
 import * as v from 'valibot';
 import { writeAtomically } from '../../platform/atomic-write.ts';
 import { quoteShellArg } from '../../platform/index.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { formatLearnerName, formatLearners } from '../assignment/learner-name.ts';
 import type { DateRules } from '../assignment/parse-date-time.ts';
 import { parseExtension, validateExtension } from '../assignment/parse-extension.ts';
 import { parseValidatedJson } from '../assignment/parse-validated-json.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { fileExists } from '../common/file-errors.ts';
+import { normalizeId } from '../common/normalize.ts';
 import { canOpenFolder } from '../intake/entry.ts';
-import { normalizeId } from '../matching/normalize.ts';
 import {
   type LearnerNames,
   resolveLearner,
   resolveLearnerOrTeam,
 } from '../matching/resolve-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { formatLearnerName, formatLearners } from '../people/learner-name.ts';
 import { shortenPath } from '../setup/input-files.ts';
 import { listChildren } from '../setup/other-weeks.ts';
 import { getAuthorName } from '../store/author.ts';
-import { fileExists } from '../store/file-errors.ts';
 import { hasClass } from '../store/open-store.ts';
-import { findRecipients, saveExtension } from '../teams/recipients.ts';
+import { findRecipients, saveExtension } from './recipients.ts';
 
 const format = 'course/early-requests/v1';
 

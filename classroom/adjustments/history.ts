@@ -1,6 +1,6 @@
 import { groupBy } from '../../platform/index.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
-import type { GradingRules } from '../gradebook/grading-rules.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
 import { formatShownPoints, isFinal } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Adjustment, AdjustmentTable } from '../store/adjustments.ts';

@@ -1,5 +1,5 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { type LearnerNames, resolveLearner } from '../matching/resolve-learner.ts';
 
 /**

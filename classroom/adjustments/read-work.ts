@@ -3,15 +3,15 @@ import { basename } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { groupBy } from '../../platform/index.ts';
 import { Answers } from '../assignment/answers.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { fileExists } from '../common/file-errors.ts';
 import type { LoadedAttempt } from '../discovery/class-submissions.ts';
 import { describeAttemptProblems } from '../discovery/describe-attempt.ts';
 import { describeOtherAssignment } from '../discovery/other-assignment.ts';
 import { readUploads } from '../discovery/read-uploads.ts';
-import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { AttemptPart } from '../intake/attempt.ts';
 import { getEntryKind } from '../intake/entry.ts';
-import { fileExists } from '../store/file-errors.ts';
 
 export interface Storage {
   readonly trees: string;

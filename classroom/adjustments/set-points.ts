@@ -1,5 +1,5 @@
 import { resolveGroup } from '../../exercises/index.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { type GradebookCell, listAllGroups } from '../gradebook/cell.ts';
 import { formatTarget, getWorth, rescale } from '../gradebook/overrides.ts';
 import { applyPercent, scalePoints, unscalePoints } from '../gradebook/points.ts';

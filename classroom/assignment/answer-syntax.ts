@@ -1,7 +1,7 @@
 // How answers are written, compared and combined.
 import { groupBy } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
-import { ClassInputError } from './class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 
 /** An answer as the teacher typed it. */
 type TypedAnswer = readonly [subject: string, answer: string];

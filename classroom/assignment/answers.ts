@@ -1,6 +1,7 @@
 import { distance } from 'fastest-levenshtein';
 import { groupBy, quoteShellArg } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import {
   addAnswer,
   getValues,
@@ -9,7 +10,6 @@ import {
   normalize,
   valueListPattern,
 } from './answer-syntax.ts';
-import { ClassInputError } from './class-input-error.ts';
 
 /**
  * The valid answers to a question, each with a description of its effect:

@@ -1,4 +1,4 @@
-import { readInputBytes } from '../setup/read-input-bytes.ts';
+import { readInputBytes } from '../common/read-input-bytes.ts';
 import { decodeFile } from '../tables/encoding.ts';
 
 /** Reads an assignment file in any encoding. Throws ClassInputError if it can't be read. */

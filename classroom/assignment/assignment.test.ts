@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Exercise } from '../../exercises/catalog.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { parseAssignment } from './assignment.ts';
-import { ClassInputError } from './class-input-error.ts';
 import { computeLateness, getExtendedDueMs } from './late-policy.ts';
 import { parseRoster } from './roster.ts';
 

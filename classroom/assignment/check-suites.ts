@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import type { BuildFailure } from 'esbuild';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { loadSuiteCode } from '../../grader/hosting.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import type { Assignment } from './assignment.ts';
-import { ClassInputError } from './class-input-error.ts';
 
 /** Preloads an assignment's suites. Throws ClassInputError if a custom suite fails to load. */
 export async function checkSuites(

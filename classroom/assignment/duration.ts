@@ -1,5 +1,5 @@
 import { pluralize } from '../../text/words.ts';
-import { normalizeLetters } from '../matching/normalize.ts';
+import { normalizeLetters } from '../common/normalize.ts';
 import type { Extension } from './late-policy.ts';
 
 /** Each unit's names (lowercase, without accents) and its length in hours. */

@@ -1,5 +1,5 @@
-import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { type Assignment, defaultTitle } from './assignment.ts';
+import type { GradingRules } from './grading-rules.ts';
 
 /**
  * Returns whether `current` is a different assignment rather than a correction of the previous one.

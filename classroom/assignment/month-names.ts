@@ -1,4 +1,4 @@
-import { normalizeLetters } from '../matching/normalize.ts';
+import { normalizeLetters } from '../common/normalize.ts';
 
 /** The languages in which learning platforms spell out month names. */
 const languages = [

@@ -1,6 +1,6 @@
 // Parses the dates that a teacher types, in a command, a table or the marking page. The result
 // never depends on today's date or on this computer's time zone.
-import { ClassInputError } from './class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import type { AssignmentTimeZones } from './format-date-time.ts';
 import { isWeekdayName } from './month-names.ts';
 import { dayMs, getOffsetAt, wallClockToEpochMs } from './time-zone.ts';

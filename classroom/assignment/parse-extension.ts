@@ -1,4 +1,4 @@
-import { ClassInputError } from './class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { findDuration } from './duration.ts';
 import { formatDateTime } from './format-date-time.ts';
 import type { Extension } from './late-policy.ts';

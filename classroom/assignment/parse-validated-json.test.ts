@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Exercise } from '../../exercises/catalog.ts';
+import type { ClassInputError } from '../common/class-input-error.ts';
 import { parseAssignment } from './assignment.ts';
-import type { ClassInputError } from './class-input-error.ts';
 
 const catalog = [{ id: 'etcd/watch', points: { A: 100 } }] as unknown as Exercise[];
 

@@ -1,6 +1,6 @@
 import { closest, distance } from 'fastest-levenshtein';
 import * as v from 'valibot';
-import { ClassInputError } from './class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 
 type Issue = v.BaseIssue<unknown>;
 

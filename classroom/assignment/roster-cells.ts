@@ -1,7 +1,7 @@
 // Recognizes and parses the cells of a class roster. Rosters come from learning platforms and
 // hand-edited spreadsheets in many languages, so they also contain totals, captions and
 // placeholders.
-import { ClassInputError } from './class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 
 /**
  * Parses a student id, undoing what spreadsheets do to it: a `#` or `'` prefix, an `="…"` wrapper,

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
 import { addToGroup } from '../../platform/index.ts';
-import { NameSearch } from '../matching/name-search.ts';
-import { listOf, pairOf } from '../store/stored-json.ts';
+import { listOf, pairOf } from '../common/stored-json.ts';
 import type { TableRow } from '../tables/table.ts';
 import type { CellAnnotation, Sheet } from '../tables/workbook.ts';
 import type { Answers } from './answers.ts';
+import { NameSearch } from './name-search.ts';
 import { isIdOrNameColumn, readRosterTable } from './roster-header.ts';
 import type { RosterLearner, RosterNote } from './roster-learner.ts';
 import { RosterNoteSchema } from './roster-learner.ts';

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import { listOf } from '../store/stored-json.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { listOf } from '../common/stored-json.ts';
 import { countColumnNames } from '../tables/column-kinds.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import { unwrapMarkdown } from '../tables/markdown.ts';
 import { readTable } from '../tables/table.ts';
 import { readSheets, type Sheet } from '../tables/workbook.ts';
-import { ClassInputError } from './class-input-error.ts';
 import { LearnerExtrasSchema, type RosterExtras } from './roster-extras.ts';
 import { isIdColumn } from './roster-header.ts';
 

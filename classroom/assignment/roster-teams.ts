@@ -1,9 +1,9 @@
 import { groupBy } from '../../platform/index.ts';
-import { NameSearch } from '../matching/name-search.ts';
-import { normalizeTeamName } from '../teams/team-names.ts';
 import type { Answers } from './answers.ts';
+import { NameSearch } from './name-search.ts';
 import { isNoGroup } from './roster-cells.ts';
 import type { RosterLearner } from './roster-learner.ts';
+import { normalizeTeamName } from './team-names.ts';
 
 /**
  * Groups students into teams according to the `team` and `partner` answers. Unlike other answers,

@@ -3,6 +3,7 @@
 // rest of the file and forms teams. The `entry` column names the student's file or folder among the
 // submissions.
 import { distance } from 'fastest-levenshtein';
+import { ClassInputError } from '../common/class-input-error.ts';
 import {
   findScoreColumns,
   isCanvasMetadataRow,
@@ -18,7 +19,6 @@ import {
 import type { TableRow } from '../tables/table.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
 import { Answers } from './answers.ts';
-import { ClassInputError } from './class-input-error.ts';
 import { createWorksheetParser, type WorksheetRow, worksheetSource } from './moodle-worksheet.ts';
 import { type DateRules, parseDateTime } from './parse-date-time.ts';
 import { parseDurationOrDate } from './parse-extension.ts';

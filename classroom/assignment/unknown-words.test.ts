@@ -1,11 +1,11 @@
 // Every way that a time enters a class must notice a word that it doesn't know.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { parseContent } from '../discovery/unparsed-value.ts';
 import { labelBrightspace } from '../intake/downloads/brightspace.ts';
 import { parsePlatformTime } from '../intake/downloads/parse-platform-time.ts';
-import { parseContent } from '../unparsed/unparsed-value.ts';
 import { createDefaultAssignment } from './assignment.ts';
-import { ClassInputError } from './class-input-error.ts';
 import { createWorksheetParser } from './moodle-worksheet.ts';
 import { parseDateTime, parseDay } from './parse-date-time.ts';
 import { parseExtension, validateExtension } from './parse-extension.ts';

@@ -1,6 +1,6 @@
 import { parseLateMark } from '../assignment/vocabulary.ts';
+import { normalizeId } from '../common/normalize.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
-import { normalizeId } from '../matching/normalize.ts';
 import { addEvidence, isMarkedLate } from '../times/time-evidence.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 

@@ -4,13 +4,13 @@
 // once the teacher has confirmed a team.
 import { groupBy } from '../../platform/index.ts';
 import { mentions } from '../assignment/vocabulary.ts';
+import { formatNameList } from '../common/format-name-list.ts';
 import type { Question } from '../gradebook/questions.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
-import { thresholds } from '../unparsed/thresholds.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
 import { formatLearner } from './format-learner.ts';
+import { thresholds } from './thresholds.ts';
 
 /**
  * Guesses whether the groups are sections rather than teams: most members submit their own work,

@@ -2,11 +2,10 @@ import { groupBy } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import { formatNameList } from '../common/format-name-list.ts';
 import type { Question } from '../gradebook/questions.ts';
 import type { SideFile } from '../intake/side-file.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
 import { isTrusted } from '../times/upload-time.ts';
-import { isLate } from '../unparsed/grade-issues.ts';
 import {
   type ClassSubmissions,
   type LearnerSubmissions,
@@ -14,6 +13,7 @@ import {
 } from './class-submissions.ts';
 import { hasStartedWork } from './find-exercise-files.ts';
 import { formatLearner } from './format-learner.ts';
+import { isLate } from './grade-issues.ts';
 
 const looseFileChoices = { ignore: 'it says nothing about any grade' } as const;
 

@@ -1,12 +1,12 @@
 // Applies answers such as `--answer 'k8s-ben=Ben Brandt'`, which say whose work an entry is.
 
 import type { Answers } from '../assignment/answers.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { formatIdentity } from '../assignment/identity.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { formatTeam } from '../assignment/team-names.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import type { Submission } from '../intake/submission.ts';
 import { listMatchingLearners, listMembers, resolveLearner } from '../matching/resolve-learner.ts';
-import { formatIdentity } from '../people/identity.ts';
-import { formatTeam } from '../teams/team-names.ts';
 import { meanings } from '../unparsed/meanings.ts';
 
 /** A student, or the name of a team. */

@@ -12,6 +12,7 @@ import { findEntries } from '../intake/find-entries.ts';
 import { groupSubmissions } from '../intake/submission.ts';
 import { createNameClues } from '../matching/find-learner.ts';
 import { matchLearners } from '../matching/match-learners.ts';
+import { discoverSubmissions } from '../reading/discover-submissions.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import {
   type DownloadPlatform,
@@ -21,7 +22,6 @@ import {
 } from '../testing/fake-downloads.ts';
 import type { Files } from '../testing/write-archives.ts';
 import type { ClassSubmissions } from './class-submissions.ts';
-import { discoverSubmissions } from './discover-submissions.ts';
 import { findExerciseFiles } from './find-exercise-files.ts';
 
 const exercises = ['scheduler/taints-tolerations', 'etcd/mvcc-store'];

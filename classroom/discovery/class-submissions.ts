@@ -14,7 +14,7 @@ import { decideTimes } from '../times/decide-time.ts';
 import type { RosterTime, TimeEvidence } from '../times/time-evidence.ts';
 import type { LearnerHistory, UploadRecord } from '../times/upload-record.ts';
 import { type Deadline, getDeadline, type UploadTime } from '../times/upload-time.ts';
-import type { UnparsedValue } from '../unparsed/unparsed-value.ts';
+import type { UnparsedValue } from './unparsed-value.ts';
 
 /** An upload whose files have been read and matched to exercises. */
 export interface UploadFiles extends Attempt {

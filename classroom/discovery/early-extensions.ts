@@ -1,10 +1,10 @@
 import type { Assignment } from '../assignment/assignment.ts';
+import { formatNameList } from '../common/format-name-list.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
-import { isLate } from '../unparsed/grade-issues.ts';
-import { thresholds } from '../unparsed/thresholds.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { formatLearner } from './format-learner.ts';
+import { isLate } from './grade-issues.ts';
+import { thresholds } from './thresholds.ts';
 
 /**
  * Asks the teacher about late students whose extension ends before the deadline, which is often a

@@ -1,6 +1,6 @@
 import { basename, dirname } from 'node:path';
+import { formatLearnerName } from '../assignment/learner-name.ts';
 import { isSortingFolder } from '../intake/folder-names.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /** Formats an attempt's location in the submissions directory. */

@@ -1,7 +1,7 @@
 import { groupBy } from '../../platform/index.ts';
+import { getNameWords } from '../common/name-words.ts';
+import { listNameVariants, normalizeId } from '../common/normalize.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
-import { getNameWords } from '../matching/name-words.ts';
-import { listNameVariants, normalizeId } from '../matching/normalize.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /** Returns the students who might own an entry that wasn't matched to anyone. */

@@ -1,5 +1,5 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
+import { formatNameList } from '../common/format-name-list.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
 import { describeIneffectiveExtensions } from './early-extensions.ts';

@@ -9,8 +9,8 @@ import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
+import type { Findings } from '../reading/findings.ts';
 import { createRepository, git, writeFiles, writeZip } from '../testing/write-archives.ts';
-import type { Findings } from './findings.ts';
 
 const catalog = readCatalog(courseRoot);
 const stub = getStub(catalog.find(({ id }) => id === 'etcd/lease')!).text;

@@ -5,9 +5,9 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
-import { fillOutOption } from '../assignment/out-option.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { CourseClass } from '../class.ts';
+import { fillOutOption } from '../common/out-option.ts';
 import { createRepository, writeFiles, writeZip } from '../testing/write-archives.ts';
 
 const catalog = readCatalog(courseRoot);

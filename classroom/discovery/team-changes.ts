@@ -1,7 +1,7 @@
 // Every member's history has the whole team's uploads. When teams change, the uploads that are no
 // longer in the download have to follow whoever handed them in, as the current ones do.
 import { groupBy } from '../../platform/index.ts';
-import { joinTeamName } from '../teams/team-names.ts';
+import { joinTeamName } from '../assignment/team-names.ts';
 import { areRosterTeammates } from '../teams/teams.ts';
 import type { UploadRecord } from '../times/upload-record.ts';
 import type { LearnerSubmissions } from './class-submissions.ts';

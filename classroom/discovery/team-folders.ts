@@ -6,6 +6,7 @@
 import { basename, dirname, relative } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
 import { type Answers, formatAnswerInstructions } from '../assignment/answers.ts';
+import { formatNameList } from '../common/format-name-list.ts';
 import type { Question } from '../gradebook/questions.ts';
 import type { EntryLabel } from '../intake/downloads/label.ts';
 import { isEmptyFolder } from '../intake/entry.ts';
@@ -13,9 +14,8 @@ import type { EntryDirectory, NameClues } from '../intake/find-entries.ts';
 import { classifyFolder, type FolderKind, isSortingFolder } from '../intake/folder-names.ts';
 import type { Submission } from '../intake/submission.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
-import { thresholds } from '../unparsed/thresholds.ts';
 import type { GroupMeaning, LearnerSubmissions } from './class-submissions.ts';
+import { thresholds } from './thresholds.ts';
 
 /** The subject of the `--answer` that says whether folders are teams. */
 export const teamFolderSubject = 'folders';

@@ -7,10 +7,10 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { Answers, type StoredAnswers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
+import { readClass } from '../reading/read-class.ts';
 import { writeFiles, writeZip } from '../testing/write-archives.ts';
 import { isMarkedLate } from '../times/time-evidence.ts';
 import type { GroupMeaning } from './class-submissions.ts';
-import { readClass } from './read-class.ts';
 
 const catalog = readCatalog(courseRoot);
 const assignment = parseAssignment('{"title":"Week 1","exercises":["etcd/lease"]}', 'a', catalog);

@@ -4,8 +4,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { openSourceTree } from '../../grader/index.ts';
 import { groupBy } from '../../platform/index.ts';
 import { decodeText } from '../../text/index.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
-import { fetchTree } from '../grading/fetch-tree.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { matchExerciseFiles } from '../intake/exercise-files/match-exercise-files.ts';
 import { hashBytes, hashTree } from '../intake/hash-tree.ts';
 import { createContents } from '../intake/ingest-attempt.ts';
@@ -13,6 +12,7 @@ import { unpackTree } from '../intake/pack-tree.ts';
 import type { Addition, Decision } from '../store/adjustments.ts';
 import type { ClassData } from '../store/class-data.ts';
 import type { ClassStore } from '../store/class-store.ts';
+import { fetchTree } from '../store/fetch-tree.ts';
 import {
   findUpload,
   identifyUpload,

@@ -3,7 +3,7 @@ import { parseDurationOrDate } from '../assignment/parse-extension.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import { computeGradebook, type Gradebook } from '../gradebook/gradebook.ts';
 import { listPenalties } from '../gradebook/penalties.ts';
-import { createNameLookup } from '../people/known-names.ts';
+import { createNameLookup } from '../store/known-names.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { exportTerm } from '../term/export-term.ts';
 import { computeTerm, type Term } from '../term/term.ts';

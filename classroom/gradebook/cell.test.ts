@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { GradingRules } from '../assignment/grading-rules.ts';
 import type { Override } from '../store/adjustments.ts';
 import type { JobSummary, StoredWork } from '../store/parse-rows.ts';
 import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
@@ -13,7 +14,6 @@ import {
   takesPenalty,
 } from './cell.ts';
 import { computeGradebook, type GradebookInput, type GradebookRow } from './gradebook.ts';
-import type { GradingRules } from './grading-rules.ts';
 
 const exercise = 'etcd/watch';
 const ada = createFakeLearner('ada');

@@ -1,13 +1,13 @@
 import type { ResultRecord, ScoringMode } from '../../grader/index.ts';
+import type { GradebookColumn, GradingRules } from '../assignment/grading-rules.ts';
+import type { Evidence } from '../discovery/evidence.ts';
 import type { Override } from '../store/adjustments.ts';
+import { getAttemptNumber, type ScoredAttempt, selectAttempt } from '../store/attempts.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { findUpload } from '../times/upload-record.ts';
 import { getAttemptLateness } from '../times/upload-time.ts';
 import type { SubmissionTime } from '../times/wording.ts';
-import { getAttemptNumber, type ScoredAttempt, selectAttempt } from './attempts.ts';
 import { type DatedWork, dateWorks, type TimedUpload } from './date-works.ts';
-import type { Evidence } from './evidence.ts';
-import type { GradebookColumn, GradingRules } from './grading-rules.ts';
 import { roundPoints } from './points.ts';
 
 /** A student's status for an exercise. `waiting` means not graded yet. */

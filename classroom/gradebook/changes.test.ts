@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import type { GradingRules } from '../assignment/grading-rules.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
 import { listGradeChanges } from './changes.ts';
 import { computeGradebook, type GradebookInput } from './gradebook.ts';
-import type { GradingRules } from './grading-rules.ts';
 
 const ada = createFakeLearner('ada', { name: 'Ada' });
 const job = (id: string, points: number) => createFakeJob(id, { points, maxPoints: 10 });

@@ -1,9 +1,9 @@
 import { basename } from 'node:path';
 import { formatDateTime } from '../assignment/format-date-time.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
 import type { GradebookCell } from './cell.ts';
 import { describeJobChange, type GradedJob } from './describe-job-change.ts';
 import { type Gradebook, type GradebookRow, hasNoWork } from './gradebook.ts';
-import type { GradingRules } from './grading-rules.ts';
 import { formatDeadline, formatSubmissionTime } from './penalties.ts';
 import { describeFailure } from './run-failures.ts';
 

@@ -1,8 +1,8 @@
 import type { ResultRecord, TestResult } from '../../grader/index.ts';
 import { getAwaitedStep, isFailure } from '../../grader/index.ts';
+import type { GradebookColumn } from '../assignment/grading-rules.ts';
 import { isDecided } from './cell.ts';
 import { type Gradebook, hasGrade } from './gradebook.ts';
-import type { GradebookColumn } from './grading-rules.ts';
 
 /** Class-wide statistics for one test. */
 export interface TestSummary {

@@ -1,9 +1,9 @@
+import { type Evidence, findSubmissionTime } from '../discovery/evidence.ts';
+import { getAttemptNumber } from '../store/attempts.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import type { CorrectedUpload } from '../times/decide-time.ts';
 import type { UploadTime } from '../times/upload-time.ts';
 import { describeTime, type SubmissionTime } from '../times/wording.ts';
-import { getAttemptNumber } from './attempts.ts';
-import { type Evidence, findSubmissionTime } from './evidence.ts';
 
 /** An upload with the decision about its time. */
 export interface TimedUpload extends CorrectedUpload {

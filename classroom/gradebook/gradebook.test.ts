@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { GradingRules } from '../assignment/grading-rules.ts';
 import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
 import { getScoreHistogram } from './class-summary.ts';
 import { computeGradebook, type GradebookInput } from './gradebook.ts';
-import type { GradingRules } from './grading-rules.ts';
 
 const rules: GradingRules = {
   ...fakeRules,

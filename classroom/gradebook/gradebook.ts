@@ -1,5 +1,8 @@
 import { groupBy } from '../../platform/index.ts';
-import { normalizeId } from '../matching/normalize.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
+import { normalizeId } from '../common/normalize.ts';
+import type { Evidence } from '../discovery/evidence.ts';
+import { withExtension } from '../discovery/extensions.ts';
 import type { Decision, ManualExtension, Override } from '../store/adjustments.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { askAboutRivalExtensions, askAboutRivalPoints } from '../teams/ask-about-rivals.ts';
@@ -16,9 +19,6 @@ import {
   type ShareCalculator,
 } from './cell.ts';
 import type { TimedUpload } from './date-works.ts';
-import type { Evidence } from './evidence.ts';
-import { withExtension } from './extensions.ts';
-import type { GradingRules } from './grading-rules.ts';
 import { askAboutScale, rescale } from './overrides.ts';
 import { sumPoints } from './points.ts';
 import {

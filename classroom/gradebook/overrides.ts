@@ -1,10 +1,10 @@
 // Manual points belong to the scale that they were set on. If that changes, a percentage follows
 // it. A number of points could mean either the number or the share, so the teacher is asked.
 import { quoteShellArg } from '../../platform/index.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
+import { formatLearnerName } from '../assignment/learner-name.ts';
 import type { Override } from '../store/adjustments.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
-import type { GradingRules } from './grading-rules.ts';
 import { applyPercent, scalePoints } from './points.ts';
 import type { Question } from './questions.ts';
 

@@ -2,12 +2,12 @@ import { groupBy } from '../../platform/index.ts';
 import { formatList, pluralize } from '../../text/words.ts';
 import { formatDuration } from '../assignment/duration.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
 import { getExtendedDueMs } from '../assignment/late-policy.ts';
 import type { SubmissionTime } from '../times/wording.ts';
 import { describeBetterAttempt } from './better-attempts.ts';
 import { type GradebookCell, isDecided, takesPenalty } from './cell.ts';
 import { type Gradebook, type GradebookRow, hasGrade } from './gradebook.ts';
-import type { GradingRules } from './grading-rules.ts';
 import { sumPoints } from './points.ts';
 import type { RunFailure } from './run-failures.ts';
 

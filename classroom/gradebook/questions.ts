@@ -1,6 +1,6 @@
 import * as v from 'valibot';
+import { listOf, pairOf } from '../common/stored-json.ts';
 import type { Decision } from '../store/adjustments.ts';
-import { listOf, pairOf } from '../store/stored-json.ts';
 import { type GradebookCell, getDatedAttempt, takesPenalty } from './cell.ts';
 import type { TimedUpload } from './date-works.ts';
 

@@ -1,6 +1,6 @@
 import { groupBy } from '../../platform/index.ts';
+import { NameSearch } from '../assignment/name-search.ts';
 import type { GoalReport } from '../intake/goal-report.ts';
-import { NameSearch } from '../matching/name-search.ts';
 import type { ClassData } from '../store/class-data.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import type { LearnerHistory } from '../times/upload-record.ts';

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
+import type { GradingRules } from '../assignment/grading-rules.ts';
+import { listOf } from '../common/stored-json.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
-import { listOf } from '../store/stored-json.ts';
 import { isMarkedLate } from '../times/time-evidence.ts';
 import { type Deadline, getDeadline, getPenalty, isTrusted } from '../times/upload-time.ts';
 import { type GradebookCell, getDatedAttempt, takesPenalty } from './cell.ts';
 import type { TimedUpload } from './date-works.ts';
-import type { GradingRules } from './grading-rules.ts';
 import type { Question } from './questions.ts';
 
 const ids = v.exactOptional(listOf(v.string()));

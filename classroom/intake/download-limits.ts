@@ -1,4 +1,4 @@
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { countOwners } from './downloads/label-entries.ts';
 
 /** Limits for a whole download. They allow for 2,000 students who each submit a full workspace. */

@@ -1,5 +1,5 @@
 import { lstatSync, readdirSync, type Stats } from 'node:fs';
-import { tryRead } from '../store/file-errors.ts';
+import { tryRead } from '../common/file-errors.ts';
 import { type DecodedName, encodePath, readDirectory } from './file-name.ts';
 
 /**

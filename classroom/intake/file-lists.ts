@@ -1,5 +1,5 @@
 import { addToGroup } from '../../platform/index.ts';
-import { tryRead } from '../store/file-errors.ts';
+import { tryRead } from '../common/file-errors.ts';
 import type { SubmissionEntry } from './entry.ts';
 import { getBaseName } from './exercise-files/normalize-file-name.ts';
 import { decodeName } from './file-name.ts';

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
-import { ClassInputError } from '../assignment/class-input-error.ts';
-import { tolerate } from '../store/file-errors.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { tolerate } from '../common/file-errors.ts';
 import { checkSubmissionCount, downloadLimits } from './download-limits.ts';
 import { labelIlias } from './downloads/ilias.ts';
 import { countOwners } from './downloads/label-entries.ts';

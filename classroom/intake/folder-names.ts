@@ -1,5 +1,5 @@
 import { mentions, removeKeywords } from '../assignment/vocabulary.ts';
-import { getNameWords } from '../matching/name-words.ts';
+import { getNameWords } from '../common/name-words.ts';
 
 /** A `team` shares its work and a `section` doesn't. A `group` can be either. */
 export type FolderKind = 'team' | 'group' | 'section';

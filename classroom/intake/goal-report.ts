@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { msg, t } from '../../text/messages.ts';
-import { listOf } from '../store/stored-json.ts';
+import { listOf } from '../common/stored-json.ts';
 
 export const GoalReportSchema = v.object({
   reached: listOf(v.string()),

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { removeAtExit, removeTempFolder } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
-import { isForbidden } from '../store/file-errors.ts';
+import { isForbidden } from '../common/file-errors.ts';
 import type { LocatedAttempt } from './attempt.ts';
 import type { CommitHistory } from './commit-history.ts';
 import { getFileKind } from './entry.ts';

@@ -1,4 +1,4 @@
-import { tolerate } from '../store/file-errors.ts';
+import { tolerate } from '../common/file-errors.ts';
 
 /**
  * Thrown when a student's submission can't be read at all. The message describes the problem and is

@@ -1,7 +1,7 @@
 import { readdirSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { createTempFolder } from '../../platform/index.ts';
-import { fileExists } from '../store/file-errors.ts';
+import { fileExists } from '../common/file-errors.ts';
 
 /**
  * Returns a temporary directory with links to a class's stored submissions, which never change. New

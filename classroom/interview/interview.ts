@@ -6,15 +6,15 @@ import { groupBy } from '../../platform/index.ts';
 import { formatList, pluralize } from '../../text/words.ts';
 import { findLearnerRow, resolveExercise } from '../adjustments/find-learner-row.ts';
 import { parseAnswerKeysDir } from '../assignment/assignment.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
-import { formatOutOption } from '../assignment/out-option.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { fileExists } from '../common/file-errors.ts';
+import { formatOutOption } from '../common/out-option.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { assignFileNames } from '../pages/file-names.ts';
 import { readWeekInputs } from '../setup/graded-inputs.ts';
 import { readSavedCopy } from '../setup/input-files.ts';
-import { fileExists } from '../store/file-errors.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import { renderInterviewPage, type Sheet } from './interview-page.ts';
 

@@ -1,10 +1,10 @@
-import { getUploadId } from '../adjustments/add-marking.ts';
 import type { AdjustableClass } from '../adjustments/adjustable-class.ts';
 import { findLearnerCell } from '../adjustments/find-learner-row.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import type { Recipients } from '../adjustments/recipients.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { getUploadId } from '../gradebook/add-marking.ts';
 import { getCell } from '../gradebook/get-cell.ts';
 import { ConcurrentChangeError } from '../store/adjustment-log.ts';
-import type { Recipients } from '../teams/recipients.ts';
 import type { MarkRequest } from './mark-request.ts';
 import { getWorkView, type ManualPoints, type WorkView } from './marking-view.ts';
 import { listMarkRecipients } from './team-marks.ts';

@@ -7,15 +7,15 @@ import { publicFiles } from '../../exercises/index.ts';
 import { findStudentLines } from '../../exercises/stub-updates/index.ts';
 import { formatFailure, getGroupRows, listFailures } from '../../grader/index.ts';
 import { groupBy } from '../../platform/index.ts';
-import { getUploadId, needsMarking } from '../adjustments/add-marking.ts';
 import { CommentedFiles } from '../adjustments/commented-files.ts';
 import { findLearnerCell } from '../adjustments/find-learner-row.ts';
 import { splitLines } from '../adjustments/find-line.ts';
 import { type HistoryEntry, readHistory } from '../adjustments/history.ts';
+import { listNameVariants } from '../common/normalize.ts';
+import { getUploadId, needsMarking } from '../gradebook/add-marking.ts';
 import { type GradebookCell, isDecided, listAllGroups, takesPenalty } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
-import { listNameVariants } from '../matching/normalize.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import {
   explainWithheldPoints,
@@ -24,8 +24,8 @@ import {
   listGeneralNotes,
 } from '../pages/feedback.ts';
 import { words } from '../pages/wording.ts';
-import { createNameLookup } from '../people/known-names.ts';
 import type { LineComment } from '../store/adjustments.ts';
+import { createNameLookup } from '../store/known-names.ts';
 import { describeCauses } from './describe-causes.ts';
 import { getTeamView, type TeamView } from './team-marks.ts';
 

@@ -2,11 +2,11 @@
 // team would overwrite. It therefore skips teammates who have a different value or file.
 import { CommentedFiles } from '../adjustments/commented-files.ts';
 import type { FoundCell } from '../adjustments/find-learner-row.ts';
+import { listRecipients, type Recipients } from '../adjustments/recipients.ts';
 import { listAllGroups } from '../gradebook/cell.ts';
 import { getCell } from '../gradebook/get-cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { listRecipients, type Recipients } from '../teams/recipients.ts';
 import type { MarkRequest } from './mark-request.ts';
 
 /** A student's team, as the marking page shows it. */

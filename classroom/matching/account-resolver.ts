@@ -1,5 +1,5 @@
+import type { RosterIndex } from '../assignment/roster-index.ts';
 import type { Owner } from '../intake/downloads/label.ts';
-import type { RosterIndex } from './roster-index.ts';
 
 /**
  * Creates a function that picks the user or team out of a GitHub Classroom repository name. In

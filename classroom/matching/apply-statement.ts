@@ -1,7 +1,7 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { couldBeSamePerson } from '../common/name-words.ts';
 import { areRosterTeammates } from '../teams/teams.ts';
 import { type Match, uncertainMatch } from './match-owner.ts';
-import { couldBeSamePerson } from './name-words.ts';
 
 /**
  * Evidence of an entry's owner other than its name: a signature in the submission, or a row in a

@@ -1,16 +1,16 @@
-import { teamLabelPattern } from '../teams/team-names.ts';
-import type { Clue } from './clue.ts';
-import { isYearOfDate, looksLikeDate } from './dates.ts';
 import {
   areIndependent,
   findMentions,
   type Mention,
   splitWords,
   type Word,
-} from './find-mentions.ts';
-import { getNameWords, isGenericWord } from './name-words.ts';
+} from '../assignment/find-mentions.ts';
+import type { RosterIndex } from '../assignment/roster-index.ts';
+import { teamLabelPattern } from '../assignment/team-names.ts';
+import { getNameWords, isGenericWord } from '../common/name-words.ts';
+import type { Clue } from './clue.ts';
+import { isYearOfDate, looksLikeDate } from './dates.ts';
 import { innerSeparators, listCommon, NamingPatterns } from './naming-patterns.ts';
-import type { RosterIndex } from './roster-index.ts';
 
 /**
  * Finds out which students a string such as a file name refers to. The string is split into words,

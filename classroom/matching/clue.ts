@@ -1,4 +1,4 @@
-import type { LearnerSet } from './roster-index.ts';
+import type { LearnerSet } from '../assignment/roster-index.ts';
 
 /**
  * The ways to identify a student, most reliable first. `inner-id` is an id inside a longer text,

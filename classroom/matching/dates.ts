@@ -1,4 +1,4 @@
-import type { Word } from './find-mentions.ts';
+import type { Word } from '../assignment/find-mentions.ts';
 
 const year = '(?:20)?[2-4]\\d';
 const month = '(?:0[1-9]|1[0-2])';

@@ -1,13 +1,13 @@
 import type { Exercise } from '../../exercises/index.ts';
+import { RosterIndex } from '../assignment/roster-index.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { getNameWords, isGenericWord } from '../common/name-words.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import type { SubmissionEntry } from '../intake/entry.ts';
 import { normalizeFileName } from '../intake/exercise-files/normalize-file-name.ts';
 import type { FindLearner, NameClues } from '../intake/find-entries.ts';
 import { ClueExtractor } from './clue-extractor.ts';
 import { matchOwner } from './match-owner.ts';
-import { getNameWords, isGenericWord } from './name-words.ts';
-import { RosterIndex } from './roster-index.ts';
 
 /**
  * Creates a function that finds the student a single file or folder belongs to, before all entries

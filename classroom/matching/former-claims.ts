@@ -1,8 +1,8 @@
+import { RosterIndex } from '../assignment/roster-index.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { getOwnerKey } from '../intake/downloads/label.ts';
 import type { Submission } from '../intake/submission.ts';
 import { type Claim, listClaims } from './list-claims.ts';
-import { RosterIndex } from './roster-index.ts';
 
 /**
  * Lists the claims, and matches leftover work against what earlier rosters called the students who

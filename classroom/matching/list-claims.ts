@@ -1,13 +1,13 @@
 import { basename, dirname } from 'node:path';
+import { findMentions, splitWords } from '../assignment/find-mentions.ts';
+import type { RosterIndex } from '../assignment/roster-index.ts';
 import type { Owner } from '../intake/downloads/label.ts';
 import { classifyFolder, isSortingFolder } from '../intake/folder-names.ts';
 import type { Submission } from '../intake/submission.ts';
 import { createAccountResolver, getRepositoryName } from './account-resolver.ts';
 import { applyStatement, type Statement } from './apply-statement.ts';
 import { ClueExtractor } from './clue-extractor.ts';
-import { findMentions, splitWords } from './find-mentions.ts';
 import { type Match, matchOwner } from './match-owner.ts';
-import type { RosterIndex } from './roster-index.ts';
 
 /** One owner of a submission and the roster match for that owner, based on all clues. */
 export interface Claim {

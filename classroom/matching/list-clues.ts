@@ -1,8 +1,8 @@
 import type { Account } from '../assignment/account.ts';
+import type { LearnerSet, RosterIndex } from '../assignment/roster-index.ts';
 import type { Owner } from '../intake/downloads/label.ts';
 import type { Clue, MatchMethod } from './clue.ts';
 import type { ClueExtractor } from './clue-extractor.ts';
-import type { LearnerSet, RosterIndex } from './roster-index.ts';
 
 /**
  * Lists the clues to an owner's identity, most reliable first. `entries` are the names of the files

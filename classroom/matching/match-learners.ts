@@ -1,15 +1,15 @@
 import { groupBy } from '../../platform/index.ts';
+import { findMentions, splitWords } from '../assignment/find-mentions.ts';
+import { formatLearnerName } from '../assignment/learner-name.ts';
+import { RosterIndex } from '../assignment/roster-index.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { formatTeam } from '../assignment/team-names.ts';
+import { formatNameList } from '../common/format-name-list.ts';
 import { getOwnerId, getOwnerKey } from '../intake/downloads/label.ts';
 import type { Submission } from '../intake/submission.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
-import { formatTeam } from '../teams/team-names.ts';
 import { areRosterTeammates } from '../teams/teams.ts';
 import { matchMethods } from './clue.ts';
-import { findMentions, splitWords } from './find-mentions.ts';
 import type { Claim } from './list-claims.ts';
-import { RosterIndex } from './roster-index.ts';
 import { findSimilarNames } from './similar-names.ts';
 import { listClaimsWithTeams } from './team-claims.ts';
 

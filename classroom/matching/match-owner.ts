@@ -1,11 +1,11 @@
+import type { RosterIndex } from '../assignment/roster-index.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { couldBeSamePerson } from '../common/name-words.ts';
+import { normalizeId } from '../common/normalize.ts';
 import type { Owner } from '../intake/downloads/label.ts';
 import type { MatchMethod } from './clue.ts';
 import type { ClueExtractor } from './clue-extractor.ts';
 import { listClues } from './list-clues.ts';
-import { couldBeSamePerson } from './name-words.ts';
-import { normalizeId } from './normalize.ts';
-import type { RosterIndex } from './roster-index.ts';
 
 /** The result of looking up a submission's owner in the roster. */
 export interface Match {

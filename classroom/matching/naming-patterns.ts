@@ -1,6 +1,6 @@
 import { groupBy } from '../../platform/index.ts';
+import { areIndependent, type Mention, type Word } from '../assignment/find-mentions.ts';
 import { isCalendarDay, looksLikeDate } from './dates.ts';
-import { areIndependent, type Mention, type Word } from './find-mentions.ts';
 
 /** A string split into words, with the roster mentions found in it. */
 export interface ParsedText {

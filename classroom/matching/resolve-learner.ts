@@ -1,12 +1,12 @@
 // Finds the student that a teacher names in a command, an answer, an assignment or a table of marks.
 
 import { distance } from 'fastest-levenshtein';
-import { ClassInputError } from '../assignment/class-input-error.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
-import { formatIdentity } from '../people/identity.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
-import { TeamNames } from '../teams/team-names.ts';
-import { joinName, listNameVariants, normalizeId, splitName } from './normalize.ts';
+import { formatIdentity } from '../assignment/identity.ts';
+import { formatLearnerName } from '../assignment/learner-name.ts';
+import { TeamNames } from '../assignment/team-names.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { formatNameList } from '../common/format-name-list.ts';
+import { joinName, listNameVariants, normalizeId, splitName } from '../common/normalize.ts';
 
 /** The ways a teacher can refer to a student. */
 export interface LearnerNames {

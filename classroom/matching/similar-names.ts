@@ -1,8 +1,8 @@
 import { distance } from 'fastest-levenshtein';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { teamLabelPattern } from '../assignment/team-names.ts';
+import { listNameVariants, normalizeId } from '../common/normalize.ts';
 import type { Owner } from '../intake/downloads/label.ts';
-import { teamLabelPattern } from '../teams/team-names.ts';
-import { listNameVariants, normalizeId } from './normalize.ts';
 
 /** A name preprocessed for repeated comparison. */
 interface ParsedName {

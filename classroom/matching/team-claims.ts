@@ -1,7 +1,7 @@
+import { RosterIndex } from '../assignment/roster-index.ts';
 import type { Submission } from '../intake/submission.ts';
 import { isSameOwner, listClaimsWithFormer } from './former-claims.ts';
 import { type Claim, listClaims } from './list-claims.ts';
-import { RosterIndex } from './roster-index.ts';
 
 /**
  * Lists the claims, and then matches the work again with the teams' names as extra clues. Those can

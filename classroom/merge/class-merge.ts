@@ -8,6 +8,7 @@ import { ConcurrentChangeError } from '../store/adjustment-log.ts';
 import type { Adjustment } from '../store/adjustments.ts';
 import { getAuthorName } from '../store/author.ts';
 import type { Fact } from '../store/fact-schemas.ts';
+import { saveConflicts } from '../store/open-conflicts.ts';
 import { shareStore } from '../store/open-store.ts';
 import { replayAdditions } from './additions.ts';
 import { createAddresser, detach, restateTeamWinners } from './address-rows.ts';
@@ -16,7 +17,6 @@ import { type ClassSnapshot, formatStudent } from './class-snapshot.ts';
 import { importCommentedFiles } from './commented-jobs.ts';
 import { type Conflict, type LogMerge, listLatest, mergeLogs, type Side } from './merge-logs.ts';
 import { askAboutRenamed, listCaveats, listMissingWork, listOwnCaveats } from './merge-warnings.ts';
-import { saveConflicts } from './open-conflicts.ts';
 import { type Entry, hashRow, readEntries } from './read-entries.ts';
 import { describeSubject, describeValue } from './wording.ts';
 

@@ -1,5 +1,5 @@
-import { ClassInputError } from '../assignment/class-input-error.ts';
 import { isSameAssignment } from '../assignment/is-different-assignment.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { getOriginalWorth } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Adjustment } from '../store/adjustments.ts';

@@ -1,16 +1,16 @@
 import { join } from 'node:path';
+import { formatIdentity, type Owner } from '../assignment/identity.ts';
 import { loadUploadHistory } from '../discovery/upload-history.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { formatIdentity, type Owner } from '../people/identity.ts';
-import { readStoredPeople } from '../people/roster-change.ts';
 import { type RosterHistory, readRosterHistory } from '../people/roster-history.ts';
+import { readStoredPeople } from '../reading/roster-change.ts';
 import { adjustmentTables } from '../store/adjustment-log.ts';
 import type { Adjustment, AdjustmentTable } from '../store/adjustments.ts';
+import { readCorrectedUploads } from '../store/corrections.ts';
 import { readTeamLogs, readTeams } from '../teams/read-teams.ts';
 import type { Teams } from '../teams/teams.ts';
-import { readCorrectedUploads } from '../times/corrections.ts';
 import type { CorrectedUpload } from '../times/decide-time.ts';
 
 /** The students and their work on one side of a merge. The maps are keyed by student id. */

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { findLine } from '../adjustments/find-line.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { packTree, unpackTree } from '../intake/pack-tree.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Adjustment } from '../store/adjustments.ts';

@@ -2,11 +2,11 @@ import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
 import { CourseClass } from '../class.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { fileExists } from '../common/file-errors.ts';
 import { isArchive } from '../intake/readers/archive-entries.ts';
 import { unpack } from '../setup/unpack.ts';
-import { fileExists } from '../store/file-errors.ts';
 import { hasClass } from '../store/open-store.ts';
 
 const howToMerge = "Pass your colleague's copy of the week's folder, or a zip file of it.";

@@ -1,10 +1,10 @@
-import type { GradingRules } from '../gradebook/grading-rules.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
 import { isFinal, rescale } from '../gradebook/overrides.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { toAdjustmentRow } from '../store/adjustment-rows.ts';
 import type { Adjustment } from '../store/adjustments.ts';
-import { getLocation } from '../times/corrections.ts';
+import { getLocation } from '../store/corrections.ts';
 import { findUpload } from '../times/upload-record.ts';
 import { findLastAddition } from './additions.ts';
 import type { ClassSnapshot } from './class-snapshot.ts';

@@ -1,5 +1,5 @@
 import { formatDateTime } from '../assignment/format-date-time.ts';
-import type { GradingRules } from '../gradebook/grading-rules.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
 import { formatShownPoints, isFinal } from '../gradebook/overrides.ts';
 import type { Entry } from './read-entries.ts';
 

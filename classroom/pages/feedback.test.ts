@@ -3,9 +3,9 @@ import {
   createFakeRecord,
   fakeExercise as exercise,
 } from '../../grader/verdict/testing/fake-record.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
 import { summarizeExercise, TestTally } from '../gradebook/class-summary.ts';
 import { computeGradebook, type GradebookInput } from '../gradebook/gradebook.ts';
-import type { GradingRules } from '../gradebook/grading-rules.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
 import { renderClassPage } from './class-page.ts';

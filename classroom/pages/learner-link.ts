@@ -1,6 +1,6 @@
 import { type Markup, markup } from '../../text/index.ts';
+import { formatLearnerName } from '../assignment/learner-name.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
 
 /** Renders a student's name as a link to their feedback. */
 export function renderLearnerLink(

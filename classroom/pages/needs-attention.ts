@@ -1,14 +1,14 @@
 import { type Markup, markup } from '../../text/index.ts';
 import type { LostComment } from '../adjustments/commented-files.ts';
+import type { Shortfall } from '../adjustments/shortfalls.ts';
 import { type GradebookCell, isDecided } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
 import type { RunFailure } from '../gradebook/run-failures.ts';
-import type { Shortfall } from '../gradebook/shortfalls.ts';
+import { describeUncertainGrades } from '../gradebook/uncertain-times.ts';
 import { renderLearnerLink } from './learner-link.ts';
 import { renderInlineCode, renderQuestionItem } from './question-item.ts';
 import { renderTable } from './table.ts';
-import { describeUncertainGrades } from './uncertain-times.ts';
 import { describeManualPenalty, words } from './wording.ts';
 
 /** The input for the top sections of the class report page. */

@@ -1,9 +1,9 @@
 import { basename } from 'node:path';
+import type { Owner } from '../assignment/identity.ts';
+import { couldBeSamePerson } from '../common/name-words.ts';
+import { normalizeId } from '../common/normalize.ts';
 import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { getOwnerId } from '../intake/downloads/label.ts';
-import { couldBeSamePerson } from '../matching/name-words.ts';
-import { normalizeId } from '../matching/normalize.ts';
-import type { Owner } from './identity.ts';
 import type { RosterHistory } from './roster-history.ts';
 
 const archiveExtension = /\.(?:tar\.gz|tgz|tar|zip|bundle|git)$/i;

@@ -1,6 +1,4 @@
 import { groupBy } from '../../platform/index.ts';
-import { normalizeId } from '../matching/normalize.ts';
-import { ambiguousLearnerError, listMatchingLearners } from '../matching/resolve-learner.ts';
 import {
   createProfiles,
   haveSameGivenName,
@@ -12,8 +10,10 @@ import {
   RosterComparison,
   shareId,
   weakReasons,
-} from './compare-rosters.ts';
-import { formatIdentity, type Identity } from './identity.ts';
+} from '../assignment/compare-rosters.ts';
+import { formatIdentity, type Identity } from '../assignment/identity.ts';
+import { normalizeId } from '../common/normalize.ts';
+import { ambiguousLearnerError, listMatchingLearners } from '../matching/resolve-learner.ts';
 
 /** The answer that a student is on no earlier roster. Any other answer names who they were. */
 export const newStudent = 'new';

@@ -1,7 +1,7 @@
 import { Answers, isSameSubject } from '../assignment/answers.ts';
+import { formatIdentity, type Identity, type Rosters, toIdentity } from '../assignment/identity.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { ClassData } from '../store/class-data.ts';
-import { formatIdentity, type Identity, type Rosters, toIdentity } from './identity.ts';
 import { People } from './link-people.ts';
 import { invalidAnswerError } from './wording.ts';
 

@@ -1,9 +1,9 @@
 import { quoteShellArg } from '../../platform/index.ts';
 import type { Choices } from '../assignment/answers.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { formatIdentity, type Identity } from '../assignment/identity.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { formatNameList } from '../common/format-name-list.ts';
 import { ambiguousLearnerError } from '../matching/resolve-learner.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
-import { formatIdentity, type Identity } from './identity.ts';
 import { type Doubt, newStudent, type WeakLink } from './link-people.ts';
 
 const maxCandidates = 10;

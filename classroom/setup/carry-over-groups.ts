@@ -1,8 +1,8 @@
 // A teacher says once whether the roster's groups are teams, and new weeks reuse the answer. A wrong
 // answer changes grades, so a week asks again if its groups or their way of working have changed.
 import { resolve } from 'node:path';
-import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { WeekInputs } from './graded-inputs.ts';
 import { shortenPath } from './input-files.ts';

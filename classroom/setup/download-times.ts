@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'no
 import { basename, dirname, join } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
 import { wallClockToEpochMs } from '../assignment/time-zone.ts';
-import { fileExists } from '../store/file-errors.ts';
+import { fileExists } from '../common/file-errors.ts';
 
 /** Paths in an unpacked download, as latin1 strings, with their local times encoded as if in UTC. */
 export type WallTimes = readonly (readonly [path: string, wallMs: number])[];

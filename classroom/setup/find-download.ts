@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { tolerate } from '../common/file-errors.ts';
 import { checkSubmissionCount } from '../intake/download-limits.ts';
 import { countOwners } from '../intake/downloads/label-entries.ts';
 import { listDirNames, readSubmissionsDir, type SubmissionEntry } from '../intake/entry.ts';
 import { decodeName } from '../intake/file-name.ts';
 import { isArchive, readArchiveEntries } from '../intake/readers/archive-entries.ts';
 import { createLearnerFinder } from '../matching/find-learner.ts';
-import { tolerate } from '../store/file-errors.ts';
 
 /**
  * The most class downloads we expect in one folder. Any more archives must be students'

@@ -1,10 +1,10 @@
 import { statSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { fileExists } from '../common/file-errors.ts';
+import { type InputKind, readInputBytes } from '../common/read-input-bytes.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
-import { fileExists } from '../store/file-errors.ts';
-import type { ClassSetup, RememberedFile, SavedFile } from './class-setup.ts';
-import { type InputKind, readInputBytes } from './read-input-bytes.ts';
+import type { ClassSetup, RememberedFile, SavedFile } from '../store/class-setup.ts';
 
 /** A roster or assignment file, loaded for a run. Its path is the one to show in messages. */
 export interface InputFile extends RememberedFile {

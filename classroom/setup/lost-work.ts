@@ -1,6 +1,6 @@
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { formatNameList } from '../common/format-name-list.ts';
 import type { EnrollmentData } from '../enroll.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
 import type { StoredWork } from '../store/parse-rows.ts';
 import { assertNoCopiedWork } from './copied-work.ts';
 import { shortenPath } from './input-files.ts';

@@ -3,7 +3,7 @@
 import { escapeControlChars } from '../../text/index.ts';
 import { pluralize } from '../../text/words.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { hasAttempts, type LearnerSubmissions } from '../discovery/class-submissions.ts';
 
 const wholeCourseAdvice = 'To grade the whole course, pass an assignment file that contains {}.';

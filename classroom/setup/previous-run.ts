@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
+import type { GradingRules } from '../assignment/grading-rules.ts';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
-import { loadStoredClass, type StoredClass } from '../discovery/read-class.ts';
-import type { GradingRules } from '../gradebook/grading-rules.ts';
+import { loadStoredClass, type StoredClass } from '../reading/read-class.ts';
 import { hasClass, openStoreToRead, type StoreOptions } from '../store/open-store.ts';
 import { type GradedInputs, readGradedInputs } from './graded-inputs.ts';
 

@@ -1,12 +1,12 @@
 import { lstatSync, readFileSync, truncateSync } from 'node:fs';
 import { dirname, extname, resolve } from 'node:path';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { fileExists, tryRead } from '../common/file-errors.ts';
 import { canOpenFolder } from '../intake/entry.ts';
 import { getBaseName } from '../intake/exercise-files/normalize-file-name.ts';
 import { encodePath, readDirectory } from '../intake/file-name.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
-import { fileExists, tryRead } from '../store/file-errors.ts';
-import type { ClassSetup } from './class-setup.ts';
+import type { ClassSetup } from '../store/class-setup.ts';
 import { hashOriginal, type InputFile, readSavedCopy } from './input-files.ts';
 
 /** Enough for `<hash>/week-1/admin/roster.csv`. Anything deeper is a student's workspace. */

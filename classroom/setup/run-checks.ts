@@ -1,8 +1,8 @@
 import { resolve, sep } from 'node:path';
-import { ClassInputError } from '../assignment/class-input-error.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
-import type { Findings } from '../discovery/findings.ts';
+import type { Findings } from '../reading/findings.ts';
 import type { InputFile } from './input-files.ts';
 
 /**

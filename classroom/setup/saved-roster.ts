@@ -1,7 +1,7 @@
 import { Answers } from '../assignment/answers.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
 import { type RosterRules, readRoster } from '../assignment/roster.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import type { WeekInputs } from './graded-inputs.ts';
 import { type InputFile, readSavedCopy, readSavedFile } from './input-files.ts';

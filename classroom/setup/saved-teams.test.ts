@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import { toIdentity } from '../assignment/identity.ts';
 import { parseRoster } from '../assignment/roster.ts';
-import type { Preview } from '../discovery/preview.ts';
-import { toIdentity } from '../people/identity.ts';
+import type { Preview } from '../reading/preview.ts';
 import { teamTables } from '../store/adjustments.ts';
 import { readSharedLog } from '../teams/read-teams.ts';
 import { FakeClass, rulesWithDeadline } from '../testing/fake-class.ts';

@@ -5,12 +5,12 @@ import { groupBy } from '../../platform/index.ts';
 import { formatList } from '../../text/words.ts';
 import { type Answers, abbreviate } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import { formatLearnerName } from '../assignment/learner-name.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
-import type { Preview } from '../discovery/preview.ts';
 import { formatTarget } from '../gradebook/overrides.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
-import { RosterChange } from '../people/roster-change.ts';
+import type { Preview } from '../reading/preview.ts';
+import { RosterChange } from '../reading/roster-change.ts';
 import {
   settleExtensions,
   settleOverallComments,

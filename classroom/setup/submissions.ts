@@ -1,13 +1,13 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { fileExists, tolerate } from '../common/file-errors.ts';
+import { toReadError } from '../common/read-input-bytes.ts';
 import { isArchive } from '../intake/readers/archive-entries.ts';
-import { fileExists, tolerate } from '../store/file-errors.ts';
-import type { ClassSetup } from './class-setup.ts';
+import type { ClassSetup } from '../store/class-setup.ts';
 import { recordDownload } from './copied-work.ts';
 import { saveWallTimes } from './download-times.ts';
 import { findSubmissionsRoot } from './find-download.ts';
-import { toReadError } from './read-input-bytes.ts';
 import { hashArchive, unpack } from './unpack.ts';
 
 /** Where a run finds the submissions. */

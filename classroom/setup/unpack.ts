@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto';
 import { createReadStream, mkdirSync, renameSync, utimesSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { removeAtExit, removeTempFolder } from '../../platform/index.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { tolerate } from '../common/file-errors.ts';
 import { formatCount } from '../intake/download-limits.ts';
 import { decodeName, encodePath } from '../intake/file-name.ts';
 import { type ArchiveEntry, readArchiveEntries } from '../intake/readers/archive-entries.ts';
-import { tolerate } from '../store/file-errors.ts';
 import { checkDownload } from './check-download.ts';
 import type { WallTimes } from './download-times.ts';
 

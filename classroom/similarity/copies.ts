@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { courseVersion } from '../../grader/index.ts';
 import { addToGroup } from '../../platform/index.ts';
+import { formatIdentity } from '../assignment/identity.ts';
+import { tolerate } from '../common/file-errors.ts';
+import { formatNameList } from '../common/format-name-list.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
-import { formatIdentity } from '../people/identity.ts';
-import { tolerate } from '../store/file-errors.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { readTeams } from '../teams/read-teams.ts';
 import { createFingerprinter, type Fingerprint, getSolutionFingerprints } from './fingerprint.ts';

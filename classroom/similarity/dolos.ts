@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import type { CompareFiles, Comparison, LineRange } from './comparison.ts';
 
 const packageName = '@dodona/dolos-lib';

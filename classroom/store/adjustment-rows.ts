@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { resolveGroup } from '../../exercises/index.ts';
 import { ExtensionSchema } from '../assignment/late-policy.ts';
+import { listOf, parseStored } from '../common/stored-json.ts';
 import { UploadIdSchema } from '../times/upload-record.ts';
 import {
   AddedWorkSchema,
@@ -11,7 +12,6 @@ import {
   teamTables,
 } from './adjustments.ts';
 import type { Row } from './database.ts';
-import { listOf, parseStored } from './stored-json.ts';
 
 /**
  * The `part` column's value for a whole-exercise override that the late penalty applies to. Null

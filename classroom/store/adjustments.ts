@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import type { Extension } from '../assignment/late-policy.ts';
+import { listOf, pairOf } from '../common/stored-json.ts';
 import { entryKinds } from '../intake/entry.ts';
 import { GoalReportSchema } from '../intake/goal-report.ts';
 import { RecordedScoreSchema } from '../intake/recorded-scores.ts';
 import type { Team } from '../teams/teams.ts';
 import type { UploadId } from '../times/upload-record.ts';
-import { listOf, pairOf } from './stored-json.ts';
 
 /** When an adjustment was made, and by whom. The author may be unknown. */
 export interface Attribution {

@@ -1,15 +1,15 @@
 import * as v from 'valibot';
-import { EvidenceSchema } from '../gradebook/evidence.ts';
+import { GradingRulesSchema } from '../assignment/grading-rules.ts';
+import { IdentitySchema, OwnerSchema } from '../assignment/identity.ts';
+import { listOf, pairOf } from '../common/stored-json.ts';
+import { EvidenceSchema } from '../discovery/evidence.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
-import { GradingRulesSchema } from '../gradebook/grading-rules.ts';
 import { StoredQuestionSchema } from '../gradebook/questions.ts';
 import { UncertainTimesSchema } from '../gradebook/time-doubts.ts';
-import { IdentitySchema, OwnerSchema } from '../people/identity.ts';
-import { StoredNamesSchema } from '../people/known-names.ts';
-import { ClassSetupSchema } from '../setup/class-setup.ts';
 import { LearnerHistorySchema } from '../times/upload-record.ts';
 import { ClassRequirementsSchema } from '../workers/compatibility.ts';
-import { listOf, pairOf } from './stored-json.ts';
+import { ClassSetupSchema } from './class-setup.ts';
+import { StoredNamesSchema } from './known-names.ts';
 
 const strings = listOf(v.string());
 

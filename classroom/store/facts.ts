@@ -1,9 +1,9 @@
 import * as v from 'valibot';
+import { unreadableDataError } from '../common/stored-json.ts';
 import { type Database, sanitizeValue } from './database.ts';
 import { type Fact, type FactName, factSchemas } from './fact-schemas.ts';
 import { type FactSource, factMigrations } from './migration/migrate-facts.ts';
 import { parseLearnerRow } from './parse-rows.ts';
-import { unreadableDataError } from './stored-json.ts';
 
 /** The one fact that's stored as plain text instead of JSON. */
 const plainTextFact = 'groups';

@@ -1,7 +1,7 @@
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { ClassData } from './class-data.ts';
 import type { ClassStore } from './class-store.ts';
 import type { Database } from './database.ts';

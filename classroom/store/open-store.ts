@@ -5,9 +5,9 @@ import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { courseVersion } from '../../grader/index.ts';
 import { writeAtomically } from '../../platform/atomic-write.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { fileExists } from '../common/file-errors.ts';
 import type { ClassStore } from './class-store.ts';
-import { fileExists } from './file-errors.ts';
 import { archiveClassFile, getClassDbPath, openFileCopy, openFileStore } from './file-store.ts';
 import type { ClassDatabase } from './postgres/class-database.ts';
 

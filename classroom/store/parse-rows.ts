@@ -2,9 +2,9 @@ import * as v from 'valibot';
 import type { ScorableRecord } from '../../grader/index.ts';
 import { type ResultRecord, withCurrentGroups } from '../../grader/index.ts';
 import { type Extension, ExtensionSchema } from '../assignment/late-policy.ts';
+import { listOf, parseStored } from '../common/stored-json.ts';
 import type { EntryKind } from '../intake/entry.ts';
 import type { Row } from './database.ts';
-import { listOf, parseStored } from './stored-json.ts';
 
 /** A student and what was imported from their submission. */
 export interface StoredLearner {

@@ -2,7 +2,7 @@ import { appendFileSync, existsSync } from 'node:fs';
 import type Database from 'libsql';
 import { requirePackage } from '../../grader/hosting.ts';
 import { courseVersion } from '../../grader/index.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import type { Row } from './database.ts';
 import { initialSchema, migrations } from './migration/sqlite-tables.ts';
 

@@ -1,4 +1,4 @@
-import { normalizeId } from '../matching/normalize.ts';
+import { normalizeId } from '../common/normalize.ts';
 import { getColumnKind } from './column-kinds.ts';
 
 /** A title in two parts, such as `Week 5: Where a Pod fits`. */

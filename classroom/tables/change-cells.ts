@@ -1,4 +1,4 @@
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { escapeCsvText, quoteCsvCell } from './format-csv.ts';
 import type { Table } from './table.ts';
 

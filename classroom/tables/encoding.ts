@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import type { CodePage } from './code-pages.ts';
 import { type Decoding, decodeAs, listLikelyDecodings } from './likely-decodings.ts';
 

@@ -1,4 +1,4 @@
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { countColumnNames } from './column-kinds.ts';
 import { detectEncoding, type Encoding } from './encoding.ts';
 import { type CellSpan, type ScannedRow, type ScanResult, scanCells } from './scan-cells.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { countColumnNames, getColumnKind } from './column-kinds.ts';
 import { decodeFile } from './encoding.ts';
 import { createNameFinder } from './name-finder.ts';

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { type Entry, fromBufferPromise, type ZipFile } from 'yauzl';
 import { decodeText } from '../../text/index.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { attribute, escapeXml, listElements, unescapeXml } from './sheet-xml.ts';
 
 /** The files in an .xlsx archive, by their paths (ECMA-376, part 2). */

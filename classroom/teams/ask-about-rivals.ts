@@ -2,7 +2,8 @@
 // the same thing is the answer.
 import { groupBy, quoteShellArg } from '../../platform/index.ts';
 import { formatList } from '../../text/words.ts';
-import type { GradingRules } from '../gradebook/grading-rules.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
+import { formatLearnerName } from '../assignment/learner-name.ts';
 import {
   formatOverrideCommand,
   formatShownPoints,
@@ -10,7 +11,6 @@ import {
   getWorth,
 } from '../gradebook/overrides.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
 import type { ManualExtension, Override, TeamAttribution } from '../store/adjustments.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { identifyChange } from './follow-work.ts';

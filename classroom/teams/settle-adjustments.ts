@@ -1,8 +1,8 @@
 // Decides between a student's own adjustments and those of their team. All logs are oldest first.
 import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../platform/index.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
 import { type Extension, getExtendedDueMs } from '../assignment/late-policy.ts';
-import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { isFinal } from '../gradebook/overrides.ts';
 import type {
   ManualExtension,

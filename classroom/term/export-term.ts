@@ -1,8 +1,8 @@
 import { groupBy } from '../../platform/index.ts';
 import { createDefaultAssignment } from '../assignment/assignment.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
 import { getExtensionDays } from '../assignment/late-policy.ts';
 import { extensionColumn } from '../assignment/vocabulary.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { createExportResult, type ExportResult } from '../export/export-result.ts';
 import { fillCanvas, noCanvasGradebookError } from '../export/lms-table/canvas.ts';
 import { fillTable } from '../export/lms-table/fill-table.ts';

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { Answers, formatAnswerInstructions, type StoredAnswers } from '../assignment/answers.ts';
+import { formatIdentity, type Identity } from '../assignment/identity.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { Question } from '../gradebook/questions.ts';
-import { formatIdentity, type Identity } from '../people/identity.ts';
 import { type Doubt, People } from '../people/link-people.ts';
 import {
   describeDoubt,

@@ -1,5 +1,5 @@
 import { quoteShellArg } from '../../platform/index.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import {
   isScaleAmbiguous,
   listMatchingColumns,

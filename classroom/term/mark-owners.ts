@@ -2,10 +2,10 @@
 // identifier, which `findRows` relies on. A table that was typed by hand can name each student in
 // another way, so the remaining rows are read like the student in a command.
 import { addToGroup } from '../../platform/index.ts';
+import { formatLearnerName } from '../assignment/learner-name.ts';
 import { findRows, noStudentsError } from '../export/lms-table/find-rows.ts';
 import { fitsLearner, listMatchingLearners, suggestLearners } from '../matching/resolve-learner.ts';
-import type { KnownNames } from '../people/known-names.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
+import type { KnownNames } from '../store/known-names.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { getColumnKind, identityKinds } from '../tables/column-kinds.ts';
 import type { Table } from '../tables/table.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { createFakeGradebook } from '../export/lms-table/testing/fake-gradebook.ts';
-import { createNameLookup } from '../people/known-names.ts';
+import { createNameLookup } from '../store/known-names.ts';
 import { buildWorkbook, style, textCell, worksheet } from '../tables/testing/build-workbook.ts';
 import { listAtRisk } from './at-risk.ts';
 import { exportTerm } from './export-term.ts';

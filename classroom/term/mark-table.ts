@@ -1,12 +1,12 @@
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { formatLearnerName } from '../assignment/learner-name.ts';
 import { isColumnMetadataRow, isTotalsRow } from '../assignment/roster-cells.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { readInputBytes } from '../common/read-input-bytes.ts';
 import { noStudentsError } from '../export/lms-table/find-rows.ts';
 import { findScaleLabel } from '../export/lms-table/grade-column.ts';
 import { type EditableTable, openTable } from '../export/lms-table/open-table.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
-import { readInputBytes } from '../setup/read-input-bytes.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { isCanvasMetadataRow, isTestStudent } from '../tables/canvas-gradebook.ts';
 import { parseNumber } from '../tables/numbers.ts';

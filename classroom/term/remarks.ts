@@ -1,7 +1,7 @@
 import { pluralize } from '../../text/words.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
-import { describeUncertainGrades } from '../pages/uncertain-times.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
+import { formatLearnerName } from '../assignment/learner-name.ts';
+import { formatNameList } from '../common/format-name-list.ts';
+import { describeUncertainGrades } from '../gradebook/uncertain-times.ts';
 import { hasRoster } from './link-learners.ts';
 import { isPending, type MarkTable, type Term, type TermRow, type WeekStatus } from './term.ts';
 import type { Week } from './week.ts';

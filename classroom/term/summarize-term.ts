@@ -1,8 +1,8 @@
 import type { Exercise } from '../../exercises/index.ts';
 import { pluralize } from '../../text/words.ts';
 import type { StoredAnswers } from '../assignment/answers.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
-import { formatOutOption } from '../assignment/out-option.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { formatOutOption } from '../common/out-option.ts';
 import { createExportResult, type ExportResult } from '../export/export-result.ts';
 import type { FillOptions } from '../export/lms-table/table-file.ts';
 import { checkTermStaleness } from '../setup/staleness.ts';

@@ -1,12 +1,12 @@
 import { resolve } from 'node:path';
 import { Markup, markup } from '../../text/index.ts';
-import { fillOutOptionInPage } from '../assignment/out-option.ts';
+import { formatLearnerName } from '../assignment/learner-name.ts';
+import { fillOutOptionInPage } from '../common/out-option.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import { formatMean, renderPage, renderStats } from '../pages/page.ts';
 import { renderInlineCode, renderQuestionItem } from '../pages/question-item.ts';
 import { sortScript } from '../pages/sort-script.ts';
 import { renderTable } from '../pages/table.ts';
-import { formatLearnerName } from '../people/learner-name.ts';
 import type { AtRiskLearner } from './at-risk.ts';
 import type { Mark } from './parse-mark.ts';
 import { listNotes, listUnresolved } from './remarks.ts';

@@ -4,7 +4,7 @@ import {
   createFakeGradebook,
   type FakeLearner,
 } from '../export/lms-table/testing/fake-gradebook.ts';
-import { createNameLookup } from '../people/known-names.ts';
+import { createNameLookup } from '../store/known-names.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { listAtRisk } from './at-risk.ts';
 import { exportTerm } from './export-term.ts';

@@ -1,7 +1,7 @@
 import { getOutcome } from '../export/outcome.ts';
 import { type GradebookRow, hasNoWork } from '../gradebook/gradebook.ts';
 import { roundPoints } from '../gradebook/points.ts';
-import type { KnownNames } from '../people/known-names.ts';
+import type { KnownNames } from '../store/known-names.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { hasRoster, type LearnerWeeks, linkLearners, type TermLinks } from './link-learners.ts';
 import { type Mark, noMark } from './parse-mark.ts';

@@ -3,14 +3,14 @@ import { resolve } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { hasEarlyRequests } from '../adjustments/early-requests.ts';
 import { defaultTitle } from '../assignment/assignment.ts';
-import { ClassInputError, NoClassError } from '../assignment/class-input-error.ts';
+import type { Identity } from '../assignment/identity.ts';
 import { CourseClass } from '../class.ts';
+import { ClassInputError, NoClassError } from '../common/class-input-error.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
-import { describeOpenConflicts } from '../merge/open-conflicts.ts';
-import type { Identity } from '../people/identity.ts';
-import { createNameLookup, type KnownNames } from '../people/known-names.ts';
 import { readRosterHistory } from '../people/roster-history.ts';
 import { type GradedInputs, isCopy, readGradedInputs } from '../setup/graded-inputs.ts';
+import { createNameLookup, type KnownNames } from '../store/known-names.ts';
+import { describeOpenConflicts } from '../store/open-conflicts.ts';
 import type { StoreOptions } from '../store/open-store.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import { assignFileNames } from '../pages/file-names.ts';
 import { hasClass } from '../store/open-store.ts';
 import type { AtRiskLearner } from './at-risk.ts';

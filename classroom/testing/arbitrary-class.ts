@@ -10,7 +10,7 @@ import {
 import type { LineNotes } from '../export/notes.ts';
 import { computeGradebook, type Gradebook } from '../gradebook/gradebook.ts';
 import type { Feedback } from '../pages/feedback.ts';
-import type { KnownNames } from '../people/known-names.ts';
+import type { KnownNames } from '../store/known-names.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { computeTerm, type Term } from '../term/term.ts';
 import { anyText, shortText } from './arbitrary-text.ts';

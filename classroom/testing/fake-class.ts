@@ -1,8 +1,9 @@
 import { onTestFinished } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
+import { findRecipients, saveChange, saveExtension } from '../adjustments/recipients.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
-import type { GradingRules } from '../gradebook/grading-rules.ts';
 import { OpenedClass } from '../opened-class.ts';
 import type { Override } from '../store/adjustments.ts';
 import { ClassData } from '../store/class-data.ts';
@@ -11,7 +12,6 @@ import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { SqliteDatabase } from '../store/sqlite-database.ts';
 import { StoreFile } from '../store/store-file.ts';
 import { keepWithWork } from '../teams/read-teams.ts';
-import { findRecipients, saveChange, saveExtension } from '../teams/recipients.ts';
 import { createFakeLearner, fakeRules } from './fake-rows.ts';
 import { type FakeUpload, parseTeams, shareUploads } from './fake-teams.ts';
 

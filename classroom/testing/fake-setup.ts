@@ -1,4 +1,4 @@
-import type { ClassSetup } from '../setup/class-setup.ts';
+import type { ClassSetup } from '../store/class-setup.ts';
 import { parseTeams } from './fake-teams.ts';
 
 /** Formats a roster in the form that `parseTeams` takes as CSV. */

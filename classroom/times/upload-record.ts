@@ -3,12 +3,12 @@
 // which work.
 
 import * as v from 'valibot';
+import { OwnerSchema } from '../assignment/identity.ts';
+import { listOf, pairOf } from '../common/stored-json.ts';
 import { entryKinds } from '../intake/entry.ts';
 import { GoalReportSchema } from '../intake/goal-report.ts';
 import { RecordedScoreSchema } from '../intake/recorded-scores.ts';
 import { SourcedTimeSchema } from '../intake/sourced-time.ts';
-import { OwnerSchema } from '../people/identity.ts';
-import { listOf, pairOf } from '../store/stored-json.ts';
 import { TimeEvidenceSchema } from './time-evidence.ts';
 
 const names = listOf(v.string());

@@ -1,13 +1,13 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { findDurationUnit } from '../assignment/duration.ts';
+import { NameSearch } from '../assignment/name-search.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { orderAttempts } from '../discovery/numbered-attempts.ts';
-import { NameSearch } from '../matching/name-search.ts';
+import type { UnparsedValue } from '../discovery/unparsed-value.ts';
 import { getColumnKind } from '../tables/column-kinds.ts';
 import { collectValues } from './collect-values.ts';
 import { canApply, excuse, interpret, type Meaning, meanings } from './meanings.ts';
 import { findPartners, sharePartnersWork } from './partners.ts';
-import type { UnparsedValue } from './unparsed-value.ts';
 
 /**
  * Collects the input that no parser consumed and applies the teacher's answers about it. `trees` is

@@ -1,14 +1,14 @@
+import { formatNameList } from '../common/format-name-list.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
+import { toExtensionPattern, toNamePattern } from '../discovery/file-patterns.ts';
 import {
   hasOnlyUnrelatedFiles,
   hasStartedWork,
   listStartedExercises,
 } from '../discovery/find-exercise-files.ts';
+import { type GradeIssue, toQuestions } from '../discovery/grade-issues.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { containsCode, isExpectedFile, type SideFile } from '../intake/side-file.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
-import { toExtensionPattern, toNamePattern } from './file-patterns.ts';
-import { type GradeIssue, toQuestions } from './grade-issues.ts';
 
 /** The only answer on offer for a kind of file that isn't graded. */
 const noWorkChoice = { ignore: 'these files contain no work that counts' } as const;

@@ -5,14 +5,15 @@
 import { groupBy } from '../../platform/index.ts';
 import { type Answers, abbreviate } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { extensionEndsEarly } from '../discovery/early-extensions.ts';
+import { type GradeIssue, listLatePenalties, toQuestions } from '../discovery/grade-issues.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
+import type { UnparsedValue } from '../discovery/unparsed-value.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
 import { profileColumn } from './column-profile.ts';
-import { type GradeIssue, listLatePenalties, toQuestions } from './grade-issues.ts';
 import { canApply, describeSource, excuse, interpret, type Meaning, meanings } from './meanings.ts';
 import {
   type Candidate,
@@ -21,7 +22,6 @@ import {
   listLinkedLearners,
   listPlausibleMeanings,
 } from './rules.ts';
-import type { UnparsedValue } from './unparsed-value.ts';
 
 /** What to suggest when a value needs attention but none of the available answers can apply it. */
 const adviceByConcern: Record<Concern, string> = {

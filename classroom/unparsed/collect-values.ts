@@ -9,26 +9,26 @@ import { groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { getExtendedDueMs } from '../assignment/late-policy.ts';
+import type { NameSearch } from '../assignment/name-search.ts';
 import { isBlankValue } from '../assignment/roster-cells.ts';
 import type { RosterLearner, RosterNote } from '../assignment/roster-learner.ts';
 import { isIrrelevantField, mentions } from '../assignment/vocabulary.ts';
+import { normalizeId } from '../common/normalize.ts';
 import {
   type ClassSubmissions,
   hasAttempts,
   type LearnerSubmissions,
   type LoadedAttempt,
 } from '../discovery/class-submissions.ts';
+import { toNamePattern } from '../discovery/file-patterns.ts';
 import { getAttemptKey } from '../discovery/format-learner.ts';
+import type { TimeContext } from '../discovery/read-time.ts';
+import { thresholds } from '../discovery/thresholds.ts';
+import { parseContent, type UnparsedValue } from '../discovery/unparsed-value.ts';
 import { isExpectedFile, type SideFile } from '../intake/side-file.ts';
-import type { NameSearch } from '../matching/name-search.ts';
-import { normalizeId } from '../matching/normalize.ts';
 import { listUngradedFiles } from './ask-about-ungraded-files.ts';
-import { toNamePattern } from './file-patterns.ts';
 import { type Field, readFields, readSubmittedFields, rowOf } from './read-fields.ts';
-import type { TimeContext } from './read-time.ts';
 import { mayBeRemark } from './remarks.ts';
-import { thresholds } from './thresholds.ts';
-import { parseContent, type UnparsedValue } from './unparsed-value.ts';
 
 /**
  * The subject (the key that a teacher's answer is stored under) for values found in file and folder

@@ -1,7 +1,7 @@
 import { groupBy } from '../../platform/index.ts';
 import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
-import { thresholds } from './thresholds.ts';
-import type { UnparsedValue } from './unparsed-value.ts';
+import { thresholds } from '../discovery/thresholds.ts';
+import type { UnparsedValue } from '../discovery/unparsed-value.ts';
 
 /** Statistics over all values of one subject. A field in a file counts as a column too. */
 export interface ColumnProfile {

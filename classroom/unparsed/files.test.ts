@@ -9,14 +9,14 @@ import { splitCases } from '../../test/support/nightly.ts';
 import { Answers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
-import { discoverSubmissions } from '../discovery/discover-submissions.ts';
 import { findExerciseFiles } from '../discovery/find-exercise-files.ts';
-import { listFindings } from '../discovery/findings.ts';
+import { listLatePenalties } from '../discovery/grade-issues.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
+import { discoverSubmissions } from '../reading/discover-submissions.ts';
+import { listFindings } from '../reading/findings.ts';
 import { buildWorkbook, links, textCell, worksheet } from '../tables/testing/build-workbook.ts';
 import { writeFiles, writeZip } from '../testing/write-archives.ts';
-import { listLatePenalties } from './grade-issues.ts';
 import { readSubmittedFields } from './read-fields.ts';
 
 const catalog = readCatalog(courseRoot);

@@ -1,14 +1,14 @@
 import { groupBy } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { isBlankValue } from '../assignment/roster-cells.ts';
+import { formatNameList } from '../common/format-name-list.ts';
 import type { ClassSubmissions } from '../discovery/class-submissions.ts';
 import { listMissing } from '../discovery/describe-attempt.ts';
+import { toNamePattern } from '../discovery/file-patterns.ts';
 import { hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { isExpectedFile } from '../intake/side-file.ts';
-import { formatNameList } from '../pages/format-name-list.ts';
 import { listUngradedFiles } from './ask-about-ungraded-files.ts';
-import { toNamePattern } from './file-patterns.ts';
 
 /**
  * Lists the columns and kinds of files that were neither used nor expected, unless a question or

@@ -7,10 +7,10 @@ import { mentions } from '../assignment/vocabulary.ts';
 import { endOfDayMs } from '../assignment/written-date.ts';
 import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
 import { getAttemptKey } from '../discovery/format-learner.ts';
+import { thresholds } from '../discovery/thresholds.ts';
+import type { UnparsedValue } from '../discovery/unparsed-value.ts';
 import { resolveTimeZone } from '../intake/downloads/parse-platform-time.ts';
 import { addEvidence, getTimestamp, type LateMark } from '../times/time-evidence.ts';
-import { thresholds } from './thresholds.ts';
-import type { UnparsedValue } from './unparsed-value.ts';
 
 /**
  * The answers that a teacher can give when asked what an unrecognized roster column or file field

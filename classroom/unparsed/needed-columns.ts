@@ -1,13 +1,13 @@
 import { groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
+import { NameSearch } from '../assignment/name-search.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import { NameSearch } from '../matching/name-search.ts';
+import type { TimeContext } from '../discovery/read-time.ts';
+import type { UnparsedValue } from '../discovery/unparsed-value.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { collectRosterValues } from './collect-values.ts';
 import { profileColumn } from './column-profile.ts';
-import type { TimeContext } from './read-time.ts';
 import { couldRaiseQuestion, isAboutDeadline } from './rules.ts';
-import type { UnparsedValue } from './unparsed-value.ts';
 
 /** The roster's unparsed columns that matter to a class. */
 export interface RosterColumns {

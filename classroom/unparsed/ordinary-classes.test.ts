@@ -10,12 +10,12 @@ import { Answers, type StoredAnswers } from '../assignment/answers.ts';
 import { parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
-import { discoverSubmissions } from '../discovery/discover-submissions.ts';
-import { listFindings } from '../discovery/findings.ts';
+import { listLatePenalties } from '../discovery/grade-issues.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
+import { discoverSubmissions } from '../reading/discover-submissions.ts';
+import { listFindings } from '../reading/findings.ts';
 import { writeFiles, writeZip } from '../testing/write-archives.ts';
-import { listLatePenalties } from './grade-issues.ts';
 
 type Files = Record<string, string>;
 

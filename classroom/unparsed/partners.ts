@@ -7,24 +7,24 @@ import { basename, join } from 'node:path';
 import { addToGroup } from '../../platform/index.ts';
 import { decodeText, scanTokens } from '../../text/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import { splitWords } from '../assignment/find-mentions.ts';
+import type { NameSearch } from '../assignment/name-search.ts';
+import { normalizeId } from '../common/normalize.ts';
 import type {
   ClassSubmissions,
   LearnerSubmissions,
   Partner,
 } from '../discovery/class-submissions.ts';
+import { toNamePattern } from '../discovery/file-patterns.ts';
 import { hasStartedWork } from '../discovery/find-exercise-files.ts';
 import { formatLearner } from '../discovery/format-learner.ts';
+import { type GradeIssue, toQuestions } from '../discovery/grade-issues.ts';
+import { thresholds } from '../discovery/thresholds.ts';
 import type { Question } from '../gradebook/questions.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
 import type { SideFile } from '../intake/side-file.ts';
-import { splitWords } from '../matching/find-mentions.ts';
-import type { NameSearch } from '../matching/name-search.ts';
-import { normalizeId } from '../matching/normalize.ts';
 import { getColumnKind } from '../tables/column-kinds.ts';
-import { toNamePattern } from './file-patterns.ts';
-import { type GradeIssue, toQuestions } from './grade-issues.ts';
 import { readFields, truncateMiddle } from './read-fields.ts';
-import { thresholds } from './thresholds.ts';
 
 const choices = {
   partner: 'they worked together, and both get the points',

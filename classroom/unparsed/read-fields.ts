@@ -1,5 +1,5 @@
 import { parseAllDocuments } from 'yaml';
-import { ClassInputError } from '../assignment/class-input-error.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import { countColumnNames } from '../tables/column-kinds.ts';
 import { readTable } from '../tables/table.ts';

@@ -1,7 +1,7 @@
+import type { NameSearch } from '../assignment/name-search.ts';
 import { isBlankValue } from '../assignment/roster-cells.ts';
 import { isIdOrNameColumn } from '../assignment/roster-header.ts';
 import { mentions } from '../assignment/vocabulary.ts';
-import type { NameSearch } from '../matching/name-search.ts';
 import type { Field } from './read-fields.ts';
 
 /**

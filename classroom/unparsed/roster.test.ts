@@ -11,13 +11,13 @@ import { type Assignment, parseAssignment } from '../assignment/assignment.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { findRosterSheet } from '../assignment/roster-sheet.ts';
-import { discoverSubmissions } from '../discovery/discover-submissions.ts';
-import { listFindings } from '../discovery/findings.ts';
+import { listLatePenalties } from '../discovery/grade-issues.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
 import type { Question } from '../gradebook/questions.ts';
+import { discoverSubmissions } from '../reading/discover-submissions.ts';
+import { listFindings } from '../reading/findings.ts';
 import type { CellAnnotation } from '../tables/workbook.ts';
 import { writeZip } from '../testing/write-archives.ts';
-import { listLatePenalties } from './grade-issues.ts';
 import { listRelevantColumns } from './needed-columns.ts';
 
 const catalog = readCatalog(courseRoot);

@@ -14,13 +14,13 @@ import {
   listUploadTimes,
 } from '../discovery/class-submissions.ts';
 import { hasStartedWork } from '../discovery/find-exercise-files.ts';
+import { isLate } from '../discovery/grade-issues.ts';
+import { thresholds } from '../discovery/thresholds.ts';
+import type { UnparsedValue } from '../discovery/unparsed-value.ts';
 import { isTrusted } from '../times/upload-time.ts';
 import { notesFilePattern } from './collect-values.ts';
 import type { ColumnProfile } from './column-profile.ts';
-import { isLate } from './grade-issues.ts';
 import { listTimes, type Meaning } from './meanings.ts';
-import { thresholds } from './thresholds.ts';
-import type { UnparsedValue } from './unparsed-value.ts';
 
 /** A value, the student it's about, and statistics on the other values in its column. */
 export interface Candidate {

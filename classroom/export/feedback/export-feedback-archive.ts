@@ -1,6 +1,6 @@
 import { groupBy } from '../../../platform/index.ts';
 import { CommentedFiles } from '../../adjustments/commented-files.ts';
-import { ClassInputError } from '../../assignment/class-input-error.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
 import { type Gradebook, type GradebookRow, hasNoWork } from '../../gradebook/gradebook.ts';
 import type { OpenedClass } from '../../opened-class.ts';
 import { type Feedback, formatFeedbackMarkdown } from '../../pages/feedback.ts';

@@ -1,11 +1,11 @@
 import { addToGroup, groupBy } from '../../../platform/index.ts';
 import type { Platform } from '../../assignment/account.ts';
+import { couldBeSamePerson } from '../../common/name-words.ts';
+import { listNameVariants } from '../../common/normalize.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { labelCanvas } from '../../intake/downloads/canvas.ts';
 import { labelMoodle } from '../../intake/downloads/moodle.ts';
 import type { SubmissionEntry } from '../../intake/entry.ts';
-import { couldBeSamePerson } from '../../matching/name-words.ts';
-import { listNameVariants } from '../../matching/normalize.ts';
 
 /** An entry in a platform's download, which identifies the account to send feedback to. */
 export interface Upload {

@@ -1,7 +1,7 @@
-import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { parseParticipantNumber } from '../../assignment/roster-cells.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
+import { listNameVariants } from '../../common/normalize.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
-import { listNameVariants } from '../../matching/normalize.ts';
 import { renderFeedbackPage } from '../../pages/feedback-page.ts';
 import { readTable } from '../../tables/table.ts';
 import { matchLearners } from '../lms-table/match-learners.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ClassInputError } from '../../assignment/class-input-error.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
 import { fillCanvas } from './canvas.ts';
 import { importIntoCanvas } from './testing/canvas-import.ts';
 import {

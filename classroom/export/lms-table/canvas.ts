@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { distance } from 'fastest-levenshtein';
-import { ClassInputError } from '../../assignment/class-input-error.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
 import {
   findScoreColumns,

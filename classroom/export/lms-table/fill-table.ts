@@ -1,10 +1,10 @@
 import { pluralize } from '../../../text/words.ts';
-import { ClassInputError } from '../../assignment/class-input-error.ts';
+import { formatLearnerName } from '../../assignment/learner-name.ts';
 import { isColumnMetadataRow, isTotalsRow } from '../../assignment/roster-cells.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
+import { formatNameList } from '../../common/format-name-list.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
 import { roundPoints } from '../../gradebook/points.ts';
-import { formatNameList } from '../../pages/format-name-list.ts';
-import { formatLearnerName } from '../../people/learner-name.ts';
 import { isCanvasGradebook } from '../../tables/canvas-gradebook.ts';
 import { findColumn } from '../../tables/column-kinds.ts';
 import { isXlsx } from '../../tables/encoding.ts';

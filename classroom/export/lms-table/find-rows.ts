@@ -1,10 +1,10 @@
 import { addToGroup } from '../../../platform/index.ts';
-import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { parseId, stripParticipantPrefix } from '../../assignment/roster-cells.ts';
+import { RosterIndex } from '../../assignment/roster-index.ts';
 import type { RosterLearner } from '../../assignment/roster-learner.ts';
-import { normalizeId } from '../../matching/normalize.ts';
-import { RosterIndex } from '../../matching/roster-index.ts';
-import { isSomeoneElse } from '../../people/known-names.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
+import { normalizeId } from '../../common/normalize.ts';
+import { isSomeoneElse } from '../../store/known-names.ts';
 import { findColumn, getColumnKind, identityKinds } from '../../tables/column-kinds.ts';
 import type { Table } from '../../tables/table.ts';
 import type { Student } from './table-file.ts';

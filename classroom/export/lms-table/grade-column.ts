@@ -1,8 +1,8 @@
 // Finds the column for an assignment's grades in a teacher's table, and the column's scale (its
 // maximum points). Headers rarely match the assignment's title exactly, so the text that platforms
 // add around it, called decorations here, is stripped before comparing.
-import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { normalizeId } from '../../matching/normalize.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
+import { normalizeId } from '../../common/normalize.ts';
 import { addsTopic, isOtherWork, isPartOfTitle } from '../../tables/assignment-title.ts';
 import { findColumn } from '../../tables/column-kinds.ts';
 import { parseNumber } from '../../tables/numbers.ts';

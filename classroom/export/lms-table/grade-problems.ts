@@ -1,7 +1,7 @@
 import { groupBy } from '../../../platform/index.ts';
+import { formatLearnerName } from '../../assignment/learner-name.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
 import { roundPoints } from '../../gradebook/points.ts';
-import { formatLearnerName } from '../../people/learner-name.ts';
 import type { ExportResult } from '../export-result.ts';
 import type { Outcome } from '../outcome.ts';
 

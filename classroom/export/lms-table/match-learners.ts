@@ -1,8 +1,8 @@
 import { groupBy } from '../../../platform/index.ts';
-import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { stripParticipantPrefix } from '../../assignment/roster-cells.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
-import { isSomeoneElse } from '../../people/known-names.ts';
+import { isSomeoneElse } from '../../store/known-names.ts';
 import {
   type ColumnKind,
   findColumn,

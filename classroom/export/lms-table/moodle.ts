@@ -1,8 +1,8 @@
 import { markup } from '../../../text/index.ts';
-import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { createWorksheetParser } from '../../assignment/moodle-worksheet.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
+import { formatNameList } from '../../common/format-name-list.ts';
 import { type Gradebook, type GradebookRow, hasNoWork } from '../../gradebook/gradebook.ts';
-import { formatNameList } from '../../pages/format-name-list.ts';
 import { words } from '../../pages/wording.ts';
 import { type CellChange, changeCells } from '../../tables/change-cells.ts';
 import { findColumn } from '../../tables/column-kinds.ts';

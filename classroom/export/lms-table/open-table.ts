@@ -1,4 +1,4 @@
-import { ClassInputError } from '../../assignment/class-input-error.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
 import { changeCells } from '../../tables/change-cells.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
 import { isXlsx } from '../../tables/encoding.ts';

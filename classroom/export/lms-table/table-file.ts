@@ -1,5 +1,5 @@
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
-import type { KnownNames } from '../../people/known-names.ts';
+import type { KnownNames } from '../../store/known-names.ts';
 import type { LineNotes } from '../notes.ts';
 
 /** The teacher's options for filling grades into an existing table. */

@@ -1,5 +1,5 @@
-import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { formatNameList } from '../../pages/format-name-list.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
+import { formatNameList } from '../../common/format-name-list.ts';
 import { type CellAnnotation, calculateAdvice, type Sheet } from '../../tables/workbook.ts';
 
 /** Lists the formula cells that have no cached result. */

@@ -1,4 +1,4 @@
-import { tryRead } from '../../store/file-errors.ts';
+import { tryRead } from '../../common/file-errors.ts';
 import type { SubmissionEntry } from '../entry.ts';
 import { readSmallFile } from '../readers/read-small-file.ts';
 import type { EntryLabel, LabelContext } from './label.ts';

@@ -1,5 +1,5 @@
-import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { findDate } from '../../assignment/written-date.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
 import type { SubmissionEntry } from '../entry.ts';
 import type { EntryLabel, LabelContext, Owner } from './label.ts';
 import { toPlatformTime } from './parse-platform-time.ts';

@@ -1,7 +1,7 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { ClassInputError } from '../../assignment/class-input-error.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
 import type { SubmissionEntry } from '../entry.ts';
 import { encodePath } from '../file-name.ts';
 import type { EntryLabel, LabelContext, Owner } from './label.ts';

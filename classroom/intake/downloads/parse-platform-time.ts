@@ -1,8 +1,8 @@
 import type { Answers } from '../../assignment/answers.ts';
-import { ClassInputError } from '../../assignment/class-input-error.ts';
 import { isTimeZone, parseOffsetMs, wallClockToEpochMs } from '../../assignment/time-zone.ts';
 import { findDate, type WrittenDate } from '../../assignment/written-date.ts';
 import { offsetsByAbbreviation } from '../../assignment/zone-abbreviations.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
 
 const hourMs = 3_600_000;
 /** An unknown abbreviation could stand for any zone between these. */

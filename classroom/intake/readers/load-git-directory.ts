@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { isForbidden, tryRead } from '../../store/file-errors.ts';
+import { isForbidden, tryRead } from '../../common/file-errors.ts';
 import { encodePath, isInside, readDirectory } from '../file-name.ts';
 import { describeBadPath, IntakeProblem } from '../intake-problem.ts';
 import { isIrrelevantPath } from '../side-file.ts';

@@ -1,6 +1,6 @@
 import { closeSync, constants, lstatSync, openSync, readFileSync } from 'node:fs';
 import { toolFolders } from '../../../grader/index.ts';
-import { isForbidden } from '../../store/file-errors.ts';
+import { isForbidden } from '../../common/file-errors.ts';
 import { isGitDirectory } from '../entry.ts';
 import type { FileSink } from '../file-collector.ts';
 import { type DirectoryItem, encodePath, readDirectory } from '../file-name.ts';

@@ -1,8 +1,8 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { groupBy } from '../../../platform/index.ts';
-import { ClassInputError } from '../../assignment/class-input-error.ts';
-import { isForbidden, tolerate } from '../../store/file-errors.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
+import { isForbidden, tolerate } from '../../common/file-errors.ts';
 import { readSheets, type Sheet } from '../../tables/workbook.ts';
 import { draftsFolderPattern, getEntryKind, isOutputDir } from '../entry.ts';
 import { encodePath, readDirectory } from '../file-name.ts';

@@ -1,5 +1,5 @@
 import { lstatSync, readFileSync } from 'node:fs';
-import { tryRead } from '../../store/file-errors.ts';
+import { tryRead } from '../../common/file-errors.ts';
 import { encodePath } from '../file-name.ts';
 
 const maxTextBytes = 1024 * 1024;

@@ -1,14 +1,14 @@
 // What earlier releases stored in the `facts` table, and how to bring it up to date. They didn't
 // record a version, so each migration goes by the value's shape. Its result isn't validated yet.
 import { basename } from 'node:path';
-import type { GradingRules } from '../../gradebook/grading-rules.ts';
+import { createProfiles, RosterComparison } from '../../assignment/compare-rosters.ts';
+import type { GradingRules } from '../../assignment/grading-rules.ts';
+import { type Rosters, toIdentity } from '../../assignment/identity.ts';
 import type { Question } from '../../gradebook/questions.ts';
 import type { UncertainTimes } from '../../gradebook/time-doubts.ts';
-import { createProfiles, RosterComparison } from '../../people/compare-rosters.ts';
-import { type Rosters, toIdentity } from '../../people/identity.ts';
-import { createNameLookup } from '../../people/known-names.ts';
 import type { LearnerHistory } from '../../times/upload-record.ts';
 import type { Fact, FactName } from '../fact-schemas.ts';
+import { createNameLookup } from '../known-names.ts';
 import type { StoredLearner } from '../parse-rows.ts';
 import { addBases } from './migrate-questions.ts';
 import { migrateUploads, type StoredHistory } from './migrate-uploads.ts';

@@ -3,8 +3,8 @@
 import { createHash } from 'node:crypto';
 import type { Exercise } from '../../../exercises/index.ts';
 import { createDefaultAssignment } from '../../assignment/assignment.ts';
-import { ClassInputError } from '../../assignment/class-input-error.ts';
-import type { GradingRules } from '../../gradebook/grading-rules.ts';
+import type { GradingRules } from '../../assignment/grading-rules.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
 import { shortenPath } from '../../setup/input-files.ts';
 
 /** Hashes of the sorted exercise ids of each release that saved no setup. The list never grows. */

@@ -4,8 +4,8 @@
 import { closeSync, openSync, readFileSync, readSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createTempFolder, removeTempFolder } from '../../../platform/index.ts';
+import { fileExists } from '../../common/file-errors.ts';
 import { adjustmentTables } from '../adjustment-log.ts';
-import { fileExists } from '../file-errors.ts';
 import { isDamaged, StoreFile } from '../store-file.ts';
 
 /** The byte in a SQLite header that is 2 if the file uses a write-ahead log, and 1 otherwise. */

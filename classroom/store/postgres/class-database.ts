@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { ClientBase } from 'pg';
 import PgBoss from 'pg-boss';
 import { courseVersion } from '../../../grader/index.ts';
-import { ClassInputError } from '../../assignment/class-input-error.ts';
+import { ClassInputError } from '../../common/class-input-error.ts';
 import { ClassData } from '../class-data.ts';
 import type { ClassStore } from '../class-store.ts';
 import { copyTables } from '../copy-tables.ts';

@@ -1,6 +1,6 @@
 import type { RosterLearner } from '../../../assignment/roster-learner.ts';
 import { computeGradebook, type Gradebook } from '../../../gradebook/gradebook.ts';
-import { createNameLookup, listKnownNames } from '../../../people/known-names.ts';
+import { createNameLookup, listKnownNames } from '../../../store/known-names.ts';
 import type { JobSummary, StoredLearner } from '../../../store/parse-rows.ts';
 import { createFakeJob, createFakeLearner, fakeRules } from '../../../testing/fake-rows.ts';
 import type { TableFile } from '../table-file.ts';

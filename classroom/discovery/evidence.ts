@@ -1,0 +1,48 @@
+import * as v from 'valibot';
+import type { Assignment } from '../assignment/assignment.ts';
+import { listOf } from '../common/stored-json.ts';
+import { getAttemptNumber } from '../store/attempts.ts';
+import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
+import { describeTime, type SubmissionTime, SubmissionTimeSchema } from '../times/wording.ts';
+import type { LearnerSubmissions } from './class-submissions.ts';
+import { listUploadTimes } from './class-submissions.ts';
+
+export const EvidenceSchema = v.object({
+  /** Oldest first. */
+  attempts: listOf(v.object({ time: SubmissionTimeSchema, stubs: listOf(v.string()) })),
+  /** Descriptions of where the extension and the excuse came from. */
+  extension: v.string(),
+  excused: v.string(),
+});
+
+/** The details that are stored to explain a student's grade. They never affect the grade itself. */
+export type Evidence = Readonly<v.InferOutput<typeof EvidenceSchema>>;
+
+/** Collects the evidence for a student. Call it after resolving the submission times. */
+export function collectEvidence(
+  { person, attempts }: LearnerSubmissions,
+  assignment: Assignment,
+): Evidence {
+  const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
+  const times = listUploadTimes({ person, attempts }, assignment);
+  return {
+    attempts: attempts.map((attempt, index) => ({
+      time: describeTime(times[index]!),
+      stubs: exercises.filter((id) => attempt.matches.untouched.has(id)),
+    })),
+    extension: person.sources?.extension ?? 'the roster',
+    excused: person.sources?.excused ?? 'the roster',
+  };
+}
+
+/** Returns an attempt's stored submission time, with its source if that was recorded. */
+export function findSubmissionTime(
+  work: Pick<StoredWork, 'attempt' | 'submittedMs'>,
+  learner: StoredLearner,
+  evidence: Evidence | undefined,
+): SubmissionTime {
+  const ms = work.submittedMs ?? learner.submittedMs;
+  const recorded = evidence?.attempts[getAttemptNumber(work) - 1]?.time;
+  // Evidence only explains the time that it was recorded with.
+  return recorded?.ms === ms ? recorded : { ms };
+}

@@ -1,0 +1,124 @@
+import { quoteShellArg } from '../../platform/index.ts';
+import { formatAnswerInstructions } from '../assignment/answers.ts';
+import type { Assignment } from '../assignment/assignment.ts';
+import { formatNameList } from '../common/format-name-list.ts';
+import { askAboutGroups } from '../discovery/ask-about-groups.ts';
+import { askAboutOwners } from '../discovery/ask-about-owners.ts';
+import { askAboutPermissions } from '../discovery/ask-about-permissions.ts';
+import { askAboutMissingUpload, askAboutTimes } from '../discovery/ask-about-times.ts';
+import type {
+  ClassSubmissions,
+  LearnerSubmissions,
+  LoadedAttempt,
+} from '../discovery/class-submissions.ts';
+import { askAboutEarlyExtensions } from '../discovery/early-extensions.ts';
+import { getContentKey } from '../discovery/find-exercise-files.ts';
+import { formatAttempt, formatLearner } from '../discovery/format-learner.ts';
+import { areNumbered, numberedNamesQuestion } from '../discovery/numbered-attempts.ts';
+import { askAboutTeamFolders } from '../discovery/team-folders.ts';
+import { isDefinitelyNewer } from '../discovery/upload-order.ts';
+import type { Question } from '../gradebook/questions.ts';
+import { askAboutTimeZones } from '../unparsed/ask-about-time-zones.ts';
+import { askAboutUngradedFiles } from '../unparsed/ask-about-ungraded-files.ts';
+import { askAboutValues } from '../unparsed/ask-about-values.ts';
+import { askAboutPartners } from '../unparsed/partners.ts';
+
+/**
+ * Lists the questions for the teacher, covering every case where a grade would depend on a guess.
+ * Each question names the affected students and exercises, and its `remedy` says how to answer. An
+ * entry is a file or folder in the submissions directory, and an attempt is one upload of a
+ * student's work.
+ */
+export function listQuestions(discovered: ClassSubmissions, assignment: Assignment): Question[] {
+  const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
+  const groupQuestions = askAboutGroups(discovered, exercises);
+  // Skip the students in the groups question, because its answer determines which attempts they
+  // have.
+  const others = discovered.learners.filter(
+    ({ person }) => !groupQuestions[0]?.learners.includes(person.id),
+  );
+  return [
+    ...askAboutPermissions(discovered, assignment),
+    ...groupQuestions,
+    ...askAboutValues(discovered, assignment),
+    ...askAboutEarlyExtensions(discovered, assignment),
+    ...askAboutTeamFolders(discovered.learners, exercises),
+    ...askAboutOwners(discovered, exercises),
+    ...(assignment.attempts === 'last'
+      ? others.flatMap((learner) => askWhichAttemptCounts(learner, exercises))
+      : []),
+    ...others.flatMap((learner) => askAboutTimes(learner, assignment)),
+    ...others.flatMap((learner) => askAboutMissingUpload(learner, assignment)),
+    ...askAboutTimeZones(discovered, assignment),
+    ...askAboutPartners(discovered, exercises),
+    ...askAboutUngradedFiles(discovered, exercises),
+  ];
+}
+
+/**
+ * Asks which attempt counts if a student's attempts at an exercise differ and their order is
+ * uncertain.
+ */
+function askWhichAttemptCounts(
+  learner: LearnerSubmissions,
+  exercises: readonly string[],
+): Question[] {
+  const { person, attempts } = learner;
+  if (attempts.length < 2 || attempts.some(({ contents }) => contents.forbidden)) return [];
+  const affected = exercises.filter((id) => {
+    const withExercise = attempts.filter(
+      (attempt) => getContentKey(attempt, id, exercises) !== null,
+    );
+    const getVersion = (attempt: LoadedAttempt) =>
+      getContentKey(
+        attempts.find(({ number }) => number === attempt.unchangedSince?.[id]) ?? attempt,
+        id,
+        exercises,
+      );
+    const sameAsLast = withExercise.filter(
+      (attempt) => getVersion(attempt) === getVersion(withExercise.at(-1)!),
+    );
+    const isSupersededOrSame = (older: LoadedAttempt) =>
+      sameAsLast.some(
+        (attempt) =>
+          attempt === older ||
+          (attempt.number! > older.number! && isDefinitelyNewer(attempt, older)),
+      );
+    return !withExercise.every(isSupersededOrSame);
+  });
+  if (affected.length === 0) return [];
+  const choices = attempts
+    .map((attempt) => `${attempt.number} is "${formatChoice(attempt, affected[0]!)}"`)
+    .join(', ');
+  return [
+    {
+      about: 'attempt',
+      learners: [person.id],
+      exercises: affected,
+      basis: attempts.map((attempt) => identifyChoice(attempt, affected[0]!)),
+      text: `Which attempt of ${formatLearner(learner)} counts? They differ in ${formatNameList(affected)}, and the course cannot tell which is the newest: ${choices}.`,
+      remedy: areNumbered(attempts)
+        ? `${formatAnswerInstructions(numberedNamesQuestion.subject, numberedNamesQuestion.choices)}\nOr choose for one student with \`class attempt STUDENT NUMBER --out FOLDER\`.`
+        : `Choose one with \`class attempt ${quoteShellArg(person.id)} NUMBER --out FOLDER\`, or in \`class mark\`.`,
+    },
+  ];
+}
+
+function identifyChoice(attempt: LoadedAttempt, exercise: string): string {
+  const { origin } = attempt;
+  const isEarlier = origin === 'commit' || origin === 'kept';
+  return isEarlier ? `${origin}:${formatAttempt(attempt)}` : locateFile(attempt, exercise);
+}
+
+function formatChoice(attempt: LoadedAttempt, exercise: string): string {
+  if (attempt.origin === 'commit') return `${formatAttempt(attempt)}, an earlier commit`;
+  if (attempt.origin === 'kept') return `${formatAttempt(attempt)}, from another download`;
+  return locateFile(attempt, exercise);
+}
+
+function locateFile(attempt: LoadedAttempt, exercise: string): string {
+  const isPacked = attempt.upload !== '' || attempt.kind === 'typescript';
+  return formatAttempt(
+    isPacked ? attempt : { ...attempt, upload: attempt.matches.files.get(exercise) ?? '' },
+  );
+}
