@@ -18,6 +18,7 @@ import type { RosterLearner } from './assignment/roster-learner.ts';
 import type { CourseClass } from './class.ts';
 import { ClassInputError } from './common/class-input-error.ts';
 import { formatOutOption } from './common/out-option.ts';
+import { shortenPath } from './common/shorten-path.ts';
 import { areMostGroupsDivided } from './discovery/divided-groups.ts';
 import type { DownloadRelation } from './discovery/earlier-uploads.ts';
 import { teamFolderSubject } from './discovery/team-folders.ts';
@@ -36,7 +37,6 @@ import {
   chooseRoster,
   describeInputFile,
   type RosterInput,
-  shortenPath,
   toSavedFile,
 } from './setup/input-files.ts';
 import { assertNoLostWork } from './setup/lost-work.ts';

@@ -246,7 +246,7 @@ export class CourseClass extends AdjustableClass {
    */
   async takeChanges(): Promise<GradeChange[] | null> {
     const { data } = this.store;
-    const before = await data.facts.get('grades before');
+    const before = await this.readBaseline();
     const changes = before ? await this.compareWith(before) : null;
     await data.facts.set('grades before', undefined);
     return changes;

@@ -12,13 +12,14 @@ import { describeOlderAddition } from './discovery/list-notes.ts';
 import { describeOutdatedOverrides } from './discovery/outdated-overrides.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { createRows, readStoredTimes, saveQuestions } from './enroll.ts';
-import { getQuestionKey, type Question } from './gradebook/questions.ts';
 import { keepDates, keepResults } from './keep-results.ts';
 import { loadStoredClass, type ReadClassOptions, readClass } from './reading/read-class.ts';
 import { listTakenFrom, rediscoverSubmissions } from './reading/rediscover-submissions.ts';
 import { restoreCells } from './setup/saved-roster.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { olderClassError } from './store/migration/unsaved-setup.ts';
+import type { Question } from './store/questions.ts';
+import { getQuestionKey } from './store/questions.ts';
 import { keepWithWork, readActiveOverrides } from './teams/read-teams.ts';
 
 /** The students whose added work was enrolled, and what to tell the teacher about them. */

@@ -85,6 +85,11 @@ export class OpenedClass {
     return addMarking(grades, data, teams);
   }
 
+  /** Returns the grades from before the run that's in progress or was interrupted, if any. */
+  async readBaseline(): Promise<Gradebook | null | undefined> {
+    return (await this.store.data.facts.get('grades before')) as Gradebook | null | undefined;
+  }
+
   /** Checks whether the input files have changed since the class was graded. */
   async checkStaleness(use?: GradeUse): Promise<Staleness> {
     const { checkStaleness } = await import('./setup/staleness.ts');

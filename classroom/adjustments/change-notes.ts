@@ -6,7 +6,7 @@ import { CommentedFiles } from './commented-files.ts';
 
 /** Lists the marking that needs another look after a run or a merge. Call it before `takeChanges`. */
 export async function listChangeNotes(course: OpenedClass): Promise<string[]> {
-  const before = await course.store.data.facts.get('grades before');
+  const before = await course.readBaseline();
   if (!before) return [];
   const { rows } = await course.gradebook();
   const getKey = ({ learner, cells }: GradebookRow) =>

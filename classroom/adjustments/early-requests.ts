@@ -13,6 +13,7 @@ import { parseValidatedJson } from '../assignment/parse-validated-json.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { fileExists } from '../common/file-errors.ts';
 import { normalizeId } from '../common/normalize.ts';
+import { shortenPath } from '../common/shorten-path.ts';
 import { canOpenFolder } from '../intake/entry.ts';
 import {
   type LearnerNames,
@@ -20,7 +21,6 @@ import {
   resolveLearnerOrTeam,
 } from '../matching/resolve-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { shortenPath } from '../setup/input-files.ts';
 import { listChildren } from '../setup/other-weeks.ts';
 import { getAuthorName } from '../store/author.ts';
 import { hasClass } from '../store/open-store.ts';

@@ -3,10 +3,10 @@ import { ClassInputError } from '../common/class-input-error.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
 import { getCell } from '../gradebook/get-cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
-import type { Question } from '../gradebook/questions.ts';
 import { resolveLearner } from '../matching/resolve-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { createNameLookup } from '../store/known-names.ts';
+import type { Question } from '../store/questions.ts';
 
 /**
  * Finds a student's gradebook row by id, name, email address or login. Throws ClassInputError

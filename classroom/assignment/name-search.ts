@@ -1,13 +1,19 @@
 import { addToGroup } from '../../platform/index.ts';
 import { getNameWords } from '../common/name-words.ts';
 import { normalizeId } from '../common/normalize.ts';
-import type { Submission } from '../intake/submission.ts';
+import type { Account } from './account.ts';
 import { findMentions, type Mention, splitWords } from './find-mentions.ts';
 import { RosterIndex } from './roster-index.ts';
 import type { RosterLearner } from './roster-learner.ts';
 import { mentions } from './vocabulary.ts';
 
 const maxSearchedLength = 1000;
+
+/** The names under which a student submitted something. */
+interface NamedWork {
+  readonly names: readonly string[];
+  readonly owners: readonly { readonly accounts?: readonly Account[] | undefined }[];
+}
 
 /**
  * Finds the students that a row, cell or sentence refers to. Every method returns their ids.
@@ -20,7 +26,7 @@ export class NameSearch {
   readonly #byFirstName = new Map<string, string[]>();
   readonly #rows = new WeakMap<readonly string[], string[]>();
 
-  constructor(learners: readonly { person: RosterLearner; submissions?: readonly Submission[] }[]) {
+  constructor(learners: readonly { person: RosterLearner; submissions?: readonly NamedWork[] }[]) {
     this.#index = new RosterIndex(learners.map(({ person }) => person));
     for (const { person, submissions = [] } of learners) {
       const accounts = submissions.flatMap(({ owners }) =>

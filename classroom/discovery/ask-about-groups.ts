@@ -5,8 +5,8 @@
 import { groupBy } from '../../platform/index.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import { formatNameList } from '../common/format-name-list.ts';
-import type { Question } from '../gradebook/questions.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
+import type { Question } from '../store/questions.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
 import { formatLearner } from './format-learner.ts';

@@ -2,7 +2,7 @@ import { quoteShellArg } from '../../platform/index.ts';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
 import { formatTeam } from '../assignment/team-names.ts';
 import { formatNameList } from '../common/format-name-list.ts';
-import type { Question } from '../gradebook/questions.ts';
+import type { Question } from '../store/questions.ts';
 import { Teams } from '../teams/teams.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { getContentKey, hasOnlyStubs, listStartedExercises } from './find-exercise-files.ts';

@@ -3,8 +3,8 @@ import { escapeControlChars } from '../../text/index.ts';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { formatNameList } from '../common/format-name-list.ts';
-import type { Question } from '../gradebook/questions.ts';
 import type { SideFile } from '../intake/side-file.ts';
+import type { Question } from '../store/questions.ts';
 import { isTrusted } from '../times/upload-time.ts';
 import {
   type ClassSubmissions,

@@ -1,7 +1,7 @@
 import { quoteShellArg } from '../../platform/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
-import type { Question } from '../gradebook/questions.ts';
+import type { Question } from '../store/questions.ts';
 import type { TimeQuestion } from '../times/upload-time.ts';
 import { describeQuestion, formatTimeCommand } from '../times/wording.ts';
 import {

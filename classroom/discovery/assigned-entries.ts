@@ -2,12 +2,12 @@
 
 import type { Answers } from '../assignment/answers.ts';
 import { formatIdentity } from '../assignment/identity.ts';
+import { meanings } from '../assignment/meanings.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { formatTeam } from '../assignment/team-names.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import type { Submission } from '../intake/submission.ts';
 import { listMatchingLearners, listMembers, resolveLearner } from '../matching/resolve-learner.ts';
-import { meanings } from '../unparsed/meanings.ts';
 
 /** A student, or the name of a team. */
 type Assignee = RosterLearner | string;

@@ -1,6 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { formatNameList } from '../common/format-name-list.ts';
-import type { Question } from '../gradebook/questions.ts';
+import type { Question } from '../store/questions.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { formatLearner } from './format-learner.ts';
 import { isLate } from './grade-issues.ts';

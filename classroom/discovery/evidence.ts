@@ -1,22 +1,10 @@
-import * as v from 'valibot';
 import type { Assignment } from '../assignment/assignment.ts';
-import { listOf } from '../common/stored-json.ts';
 import { getAttemptNumber } from '../store/attempts.ts';
+import type { Evidence } from '../store/evidence.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
-import { describeTime, type SubmissionTime, SubmissionTimeSchema } from '../times/wording.ts';
+import { describeTime, type SubmissionTime } from '../times/wording.ts';
 import type { LearnerSubmissions } from './class-submissions.ts';
 import { listUploadTimes } from './class-submissions.ts';
-
-export const EvidenceSchema = v.object({
-  /** Oldest first. */
-  attempts: listOf(v.object({ time: SubmissionTimeSchema, stubs: listOf(v.string()) })),
-  /** Descriptions of where the extension and the excuse came from. */
-  extension: v.string(),
-  excused: v.string(),
-});
-
-/** The details that are stored to explain a student's grade. They never affect the grade itself. */
-export type Evidence = Readonly<v.InferOutput<typeof EvidenceSchema>>;
 
 /** Collects the evidence for a student. Call it after resolving the submission times. */
 export function collectEvidence(

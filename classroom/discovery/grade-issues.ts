@@ -3,7 +3,7 @@ import { escapeControlChars } from '../../text/index.ts';
 import { type Choices, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { formatNameList } from '../common/format-name-list.ts';
-import type { Question } from '../gradebook/questions.ts';
+import type { Question } from '../store/questions.ts';
 import { isMarkedLate } from '../times/time-evidence.ts';
 import { getDeadline, getPenalty } from '../times/upload-time.ts';
 import type { LearnerSubmissions } from './class-submissions.ts';

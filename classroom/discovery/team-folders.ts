@@ -7,13 +7,13 @@ import { basename, dirname, relative } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
 import { type Answers, formatAnswerInstructions } from '../assignment/answers.ts';
 import { formatNameList } from '../common/format-name-list.ts';
-import type { Question } from '../gradebook/questions.ts';
 import type { EntryLabel } from '../intake/downloads/label.ts';
 import { isEmptyFolder } from '../intake/entry.ts';
 import type { EntryDirectory, NameClues } from '../intake/find-entries.ts';
 import { classifyFolder, type FolderKind, isSortingFolder } from '../intake/folder-names.ts';
 import type { Submission } from '../intake/submission.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
+import type { Question } from '../store/questions.ts';
 import type { GroupMeaning, LearnerSubmissions } from './class-submissions.ts';
 import { thresholds } from './thresholds.ts';
 

@@ -1,8 +1,8 @@
 import type { ResultRecord, ScoringMode } from '../../grader/index.ts';
 import type { GradebookColumn, GradingRules } from '../assignment/grading-rules.ts';
-import type { Evidence } from '../discovery/evidence.ts';
 import type { Override } from '../store/adjustments.ts';
 import { getAttemptNumber, type ScoredAttempt, selectAttempt } from '../store/attempts.ts';
+import type { Evidence } from '../store/evidence.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { findUpload } from '../times/upload-record.ts';
 import { getAttemptLateness } from '../times/upload-time.ts';

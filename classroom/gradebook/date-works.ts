@@ -1,5 +1,6 @@
-import { type Evidence, findSubmissionTime } from '../discovery/evidence.ts';
+import { findSubmissionTime } from '../discovery/evidence.ts';
 import { getAttemptNumber } from '../store/attempts.ts';
+import type { Evidence } from '../store/evidence.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import type { CorrectedUpload } from '../times/decide-time.ts';
 import type { UploadTime } from '../times/upload-time.ts';

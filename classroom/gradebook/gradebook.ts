@@ -1,10 +1,12 @@
 import { groupBy } from '../../platform/index.ts';
 import type { GradingRules } from '../assignment/grading-rules.ts';
 import { normalizeId } from '../common/normalize.ts';
-import type { Evidence } from '../discovery/evidence.ts';
 import { withExtension } from '../discovery/extensions.ts';
 import type { Decision, ManualExtension, Override } from '../store/adjustments.ts';
+import type { Evidence } from '../store/evidence.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
+import type { Question, StoredQuestion } from '../store/questions.ts';
+import type { UncertainTimes } from '../store/uncertain-times.ts';
 import { askAboutRivalExtensions, askAboutRivalPoints } from '../teams/ask-about-rivals.ts';
 import type { Shared } from '../teams/follow-work.ts';
 import { settleExtensions, settleOverrides } from '../teams/settle-adjustments.ts';
@@ -21,14 +23,8 @@ import {
 import type { TimedUpload } from './date-works.ts';
 import { askAboutScale, rescale } from './overrides.ts';
 import { sumPoints } from './points.ts';
-import {
-  filterUnanswered,
-  holdCells,
-  isQuestionOpen,
-  type Question,
-  type StoredQuestion,
-} from './questions.ts';
-import { listUncertainTimes, type UncertainTimes } from './time-doubts.ts';
+import { filterUnanswered, holdCells, isQuestionOpen } from './questions.ts';
+import { listUncertainTimes } from './time-doubts.ts';
 
 /** One student's row in the gradebook. */
 export interface GradebookRow {

@@ -5,8 +5,8 @@ import type { GradingRules } from '../assignment/grading-rules.ts';
 import { formatLearnerName } from '../assignment/learner-name.ts';
 import type { Override } from '../store/adjustments.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
+import type { Question } from '../store/questions.ts';
 import { applyPercent, scalePoints } from './points.ts';
-import type { Question } from './questions.ts';
 
 /** The `worth` of an older release's points for an exercise that had already been unassigned. */
 const unknownWorth = -1;

@@ -1,32 +1,11 @@
-import * as v from 'valibot';
 import type { GradingRules } from '../assignment/grading-rules.ts';
-import { listOf } from '../common/stored-json.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
+import type { Question } from '../store/questions.ts';
+import type { UncertainTimes } from '../store/uncertain-times.ts';
 import { isMarkedLate } from '../times/time-evidence.ts';
 import { type Deadline, getDeadline, getPenalty, isTrusted } from '../times/upload-time.ts';
 import { type GradebookCell, getDatedAttempt, takesPenalty } from './cell.ts';
 import type { TimedUpload } from './date-works.ts';
-import type { Question } from './questions.ts';
-
-const ids = v.exactOptional(listOf(v.string()));
-
-export const UncertainTimesSchema = v.object({
-  /** No submission time is known, so they count as on time. */
-  unknown: ids,
-  /** Late based only on file times. */
-  byFiles: ids,
-  /** On time based on a timestamp that the student controls. */
-  byLearner: ids,
-  /** Marked late by the platform, which doesn't say how late. */
-  marked: ids,
-  /** On time according to the platform or the roster, but packed late by the student's clock. */
-  packedLate: ids,
-  /** The penalty depends on the time zone, which neither the platform nor the assignment names. */
-  zoneless: ids,
-});
-
-/** The ids of students whose grade rests on a doubtful time. */
-export type UncertainTimes = Readonly<v.InferOutput<typeof UncertainTimesSchema>>;
 
 type Doubt = keyof UncertainTimes;
 

@@ -1,9 +1,9 @@
 import { formatLearnerName } from '../assignment/learner-name.ts';
 import { formatNameList } from '../common/format-name-list.ts';
+import type { UncertainTimes } from '../store/uncertain-times.ts';
 import { formatTimeCommand } from '../times/wording.ts';
 import { takesPenalty } from './cell.ts';
 import type { Gradebook } from './gradebook.ts';
-import type { UncertainTimes } from './time-doubts.ts';
 
 const causes: readonly (readonly [keyof UncertainTimes, string])[] = [
   ['marked', "Marked late, but the download doesn't say how late, so the minimum penalty applies"],

@@ -2,7 +2,7 @@
 // and what a change that they both have is about. Then my version counts.
 import { groupBy } from '../../platform/index.ts';
 import type { Adjustment, TeamAttribution } from '../store/adjustments.ts';
-import { hashRow } from './read-entries.ts';
+import { hashRow } from '../store/hash-row.ts';
 
 type Row = Adjustment & TeamAttribution;
 

@@ -2,14 +2,15 @@ import { groupBy } from '../../platform/index.ts';
 import { formatList } from '../../text/words.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { CourseClass } from '../class.ts';
-import type { Question } from '../gradebook/questions.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import { ConcurrentChangeError } from '../store/adjustment-log.ts';
 import type { Adjustment } from '../store/adjustments.ts';
 import { getAuthorName } from '../store/author.ts';
 import type { Fact } from '../store/fact-schemas.ts';
+import { hashRow } from '../store/hash-row.ts';
 import { saveConflicts } from '../store/open-conflicts.ts';
 import { shareStore } from '../store/open-store.ts';
+import type { Question } from '../store/questions.ts';
 import { replayAdditions } from './additions.ts';
 import { createAddresser, detach, restateTeamWinners } from './address-rows.ts';
 import { type ClassPair, pairClasses, translateRows } from './class-pair.ts';
@@ -17,7 +18,7 @@ import { type ClassSnapshot, formatStudent } from './class-snapshot.ts';
 import { importCommentedFiles } from './commented-jobs.ts';
 import { type Conflict, type LogMerge, listLatest, mergeLogs, type Side } from './merge-logs.ts';
 import { askAboutRenamed, listCaveats, listMissingWork, listOwnCaveats } from './merge-warnings.ts';
-import { type Entry, hashRow, readEntries } from './read-entries.ts';
+import { type Entry, readEntries } from './read-entries.ts';
 import { describeSubject, describeValue } from './wording.ts';
 
 /** One side of a conflict, and the code that picks it. */

@@ -3,6 +3,8 @@ import { ClassInputError } from '../common/class-input-error.ts';
 import { getOriginalWorth } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Adjustment } from '../store/adjustments.ts';
+import type { ChoiceRow } from '../store/hash-row.ts';
+import { hashRow, isChoice } from '../store/hash-row.ts';
 import { createTranslator } from '../teams/follow-work.ts';
 import { hasHolders } from './address-rows.ts';
 import { alignChanges } from './align-changes.ts';
@@ -12,7 +14,6 @@ import {
   matchStudents,
   readSnapshot,
 } from './class-snapshot.ts';
-import { type ChoiceRow, hashRow, isChoice } from './read-entries.ts';
 
 /** A class and a colleague's copy of it. */
 export interface ClassPair {

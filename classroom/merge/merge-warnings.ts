@@ -1,12 +1,13 @@
 import { formatAnswerInstructions } from '../assignment/answers.ts';
-import type { Question } from '../gradebook/questions.ts';
 import { getSubject } from '../people/roster-history.ts';
 import { describeDoubt, listChoices } from '../people/wording.ts';
 import type { Adjustment, TeamAttribution } from '../store/adjustments.ts';
+import { isChoice } from '../store/hash-row.ts';
+import type { Question } from '../store/questions.ts';
 import type { ClassPair } from './class-pair.ts';
 import { type ClassSnapshot, findCell, formatStudent } from './class-snapshot.ts';
 import { placeComment } from './commented-jobs.ts';
-import { type Entry, isChoice } from './read-entries.ts';
+import type { Entry } from './read-entries.ts';
 
 /**
  * Says how my class differs from `theirs`, which is what the author of an entry saw. The entry

@@ -1,10 +1,9 @@
 import type { GradingRules } from '../assignment/grading-rules.ts';
 import { isFinal, rescale } from '../gradebook/overrides.ts';
-import { hashBytes } from '../intake/hash-tree.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { toAdjustmentRow } from '../store/adjustment-rows.ts';
 import type { Adjustment } from '../store/adjustments.ts';
 import { getLocation } from '../store/corrections.ts';
+import { hashRow, isChoice } from '../store/hash-row.ts';
 import { findUpload } from '../times/upload-record.ts';
 import { findLastAddition } from './additions.ts';
 import type { ClassSnapshot } from './class-snapshot.ts';
@@ -112,21 +111,4 @@ function getValue(row: Adjustment, rules: GradingRules): LogEntry['value'] {
     case 'time_corrections':
       return row.submittedMs;
   }
-}
-
-/** Hashes a row without its student's id and its attempt number, which can differ between copies. */
-export function hashRow(row: Adjustment): string {
-  const varying = { learner: null, ...(isChoice(row) && { value: row.value !== null }) };
-  // Each copy fills these in for an older release's rows by itself.
-  const migrated = { worth: undefined, team: undefined, members: undefined, entries: undefined };
-  const marked = row.table === 'overrides' && { upload: undefined };
-  const content = { ...toAdjustmentRow(row), table: row.table, ...varying, ...migrated, ...marked };
-  return hashBytes(JSON.stringify(content, Object.keys(content).sort()));
-}
-
-/** A row that chooses the attempt that counts, or takes the choice back. */
-export type ChoiceRow = Adjustment<'decisions'> & { readonly about: 'attempt' };
-
-export function isChoice(row: Adjustment): row is ChoiceRow {
-  return row.table === 'decisions' && row.about === 'attempt';
 }

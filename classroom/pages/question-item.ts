@@ -1,5 +1,5 @@
 import { type Markup, markup } from '../../text/index.ts';
-import type { Question } from '../gradebook/questions.ts';
+import type { Question } from '../store/questions.ts';
 
 /**
  * Matches an indented line in a question's instructions: what to type, two spaces, then its effect.

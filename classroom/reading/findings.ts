@@ -14,7 +14,7 @@ import {
 import { hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
 import { formatLearner, getAttemptKey } from '../discovery/format-learner.ts';
 import { listNotes } from '../discovery/list-notes.ts';
-import type { Question } from '../gradebook/questions.ts';
+import type { Question } from '../store/questions.ts';
 import { listUnused } from '../unparsed/list-unused.ts';
 import { listQuestions } from './list-questions.ts';
 

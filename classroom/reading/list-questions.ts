@@ -17,7 +17,7 @@ import { formatAttempt, formatLearner } from '../discovery/format-learner.ts';
 import { areNumbered, numberedNamesQuestion } from '../discovery/numbered-attempts.ts';
 import { askAboutTeamFolders } from '../discovery/team-folders.ts';
 import { isDefinitelyNewer } from '../discovery/upload-order.ts';
-import type { Question } from '../gradebook/questions.ts';
+import type { Question } from '../store/questions.ts';
 import { askAboutTimeZones } from '../unparsed/ask-about-time-zones.ts';
 import { askAboutUngradedFiles } from '../unparsed/ask-about-ungraded-files.ts';
 import { askAboutValues } from '../unparsed/ask-about-values.ts';

@@ -9,9 +9,9 @@ import {
   loadUploadHistory,
   type UploadHistory,
 } from '../discovery/upload-history.ts';
-import type { Question } from '../gradebook/questions.ts';
 import { type TeamAttribution, teamTables } from '../store/adjustments.ts';
 import type { ClassStore } from '../store/class-store.ts';
+import type { Question } from '../store/questions.ts';
 import { createTranslator, shareWithTeams } from '../teams/follow-work.ts';
 import { readTeamLogs, readTeams, type TeamLogs } from '../teams/read-teams.ts';
 import { settleExtensions } from '../teams/settle-adjustments.ts';

@@ -3,12 +3,12 @@ import { formatIdentity, type Identity, type Owner, type Rosters } from '../assi
 import { formatNameList } from '../common/format-name-list.ts';
 import type { KnownUploads, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { formatLearner } from '../discovery/format-learner.ts';
-import type { Question } from '../gradebook/questions.ts';
 import { findOwner } from '../people/find-owner.ts';
 import type { WeakLink } from '../people/link-people.ts';
 import { getSubject, RosterHistory } from '../people/roster-history.ts';
 import { describeDoubt, describeWeakLinks, listChoices } from '../people/wording.ts';
 import type { ClassData } from '../store/class-data.ts';
+import type { Question } from '../store/questions.ts';
 import type { Findings } from './findings.ts';
 
 /** Who each adjustment was made for, by table and position. The log is append-only. */

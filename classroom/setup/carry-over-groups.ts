@@ -3,9 +3,9 @@
 import { resolve } from 'node:path';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
+import { shortenPath } from '../common/shorten-path.ts';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import type { WeekInputs } from './graded-inputs.ts';
-import { shortenPath } from './input-files.ts';
 import { isNamedAlike, listNearbyWeeks } from './other-weeks.ts';
 import type { RunRequest } from './run-request.ts';
 import { readSavedRoster } from './saved-roster.ts';

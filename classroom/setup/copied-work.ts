@@ -3,11 +3,11 @@ import { basename, dirname, join } from 'node:path';
 import { quoteShellArg } from '../../platform/index.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { fileExists } from '../common/file-errors.ts';
+import { shortenPath } from '../common/shorten-path.ts';
 import { getFileKind, systemFiles } from '../intake/entry.ts';
 import { encodePath, readDirectory } from '../intake/file-name.ts';
 import { readArchiveEntries } from '../intake/readers/archive-entries.ts';
 import type { Addition } from '../store/adjustments.ts';
-import { shortenPath } from './input-files.ts';
 import { hashArchive, hashStream, shortHashLength } from './unpack.ts';
 
 const getManifestPath = (folder: string) =>

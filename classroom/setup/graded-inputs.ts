@@ -1,11 +1,11 @@
 import type { GradingRules } from '../assignment/grading-rules.ts';
 import { isSameAssignment } from '../assignment/is-different-assignment.ts';
 import type { GroupMeaning } from '../discovery/class-submissions.ts';
-import type { Question } from '../gradebook/questions.ts';
 import type { Decision } from '../store/adjustments.ts';
 import type { ClassData } from '../store/class-data.ts';
 import { type ClassSetup, relocateSetup } from '../store/class-setup.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
+import type { Question } from '../store/questions.ts';
 
 /** What a class was graded with. */
 export interface WeekInputs {

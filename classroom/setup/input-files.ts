@@ -1,8 +1,9 @@
 import { statSync } from 'node:fs';
-import { isAbsolute, join, relative, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { fileExists } from '../common/file-errors.ts';
 import { type InputKind, readInputBytes } from '../common/read-input-bytes.ts';
+import { shortenPath } from '../common/shorten-path.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import type { ClassSetup, RememberedFile, SavedFile } from '../store/class-setup.ts';
 
@@ -90,12 +91,6 @@ function withSheet(
 
 export function toSavedFile({ path, bytes, declined, trimmed }: InputFile): SavedFile {
   return { path: resolve(path), base64: Buffer.from(bytes).toString('base64'), declined, trimmed };
-}
-
-/** Returns a relative path if it's inside the working directory, and otherwise an absolute one. */
-export function shortenPath(path: string): string {
-  const relativePath = relative('.', path) || '.';
-  return relativePath.startsWith('..') || isAbsolute(relativePath) ? resolve(path) : relativePath;
 }
 
 export function describeInputFile({ path, change, declined }: Omit<InputFile, 'bytes'>): string {

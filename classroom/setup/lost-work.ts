@@ -1,9 +1,9 @@
 import { ClassInputError } from '../common/class-input-error.ts';
 import { formatNameList } from '../common/format-name-list.ts';
+import { shortenPath } from '../common/shorten-path.ts';
 import type { EnrollmentData } from '../enroll.ts';
 import type { StoredWork } from '../store/parse-rows.ts';
 import { assertNoCopiedWork } from './copied-work.ts';
-import { shortenPath } from './input-files.ts';
 import type { PreviousRun } from './previous-run.ts';
 import { downloadFolder } from './submissions.ts';
 

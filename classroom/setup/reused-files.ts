@@ -9,11 +9,12 @@ import { isDifferentAssignment } from '../assignment/is-different-assignment.ts'
 import { ClassInputError } from '../common/class-input-error.ts';
 import { fileExists } from '../common/file-errors.ts';
 import { formatNameList } from '../common/format-name-list.ts';
+import { shortenPath } from '../common/shorten-path.ts';
 import type { ClassSetup } from '../store/class-setup.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
 import type { GradedInputs, WeekInputs } from './graded-inputs.ts';
-import { readInputFile, readSavedFile, shortenPath } from './input-files.ts';
+import { readInputFile, readSavedFile } from './input-files.ts';
 import { listOtherWeeks } from './other-weeks.ts';
 import { listRosterEdits } from './roster-changes.ts';
 import type { RunRequest } from './run-request.ts';

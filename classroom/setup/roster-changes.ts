@@ -9,10 +9,11 @@ import { mentions } from '../assignment/vocabulary.ts';
 import { findDate } from '../assignment/written-date.ts';
 import { formatNameList } from '../common/format-name-list.ts';
 import { normalizeId } from '../common/normalize.ts';
+import { shortenPath } from '../common/shorten-path.ts';
 import { parseNumber } from '../tables/numbers.ts';
 import { listRelevantColumns } from '../unparsed/needed-columns.ts';
 import type { GradedInputs, GradeUse, InputChange, WeekInputs } from './graded-inputs.ts';
-import { readSavedFile, shortenPath } from './input-files.ts';
+import { readSavedFile } from './input-files.ts';
 import { isLaterWeek, listOtherWeeks } from './other-weeks.ts';
 import { parseForWeek, readSavedRoster } from './saved-roster.ts';
 

@@ -4,8 +4,8 @@ import type { Exercise } from '../../exercises/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import { checkSuites } from '../assignment/check-suites.ts';
 import { tolerate } from '../common/file-errors.ts';
-import type { OpenedClass } from '../opened-class.ts';
 import type { ReadClassOptions } from '../reading/read-class.ts';
+import type { ClassStore } from '../store/class-store.ts';
 import { olderClassError } from '../store/migration/unsaved-setup.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
 import { readWeekInputs } from './graded-inputs.ts';
@@ -19,9 +19,9 @@ import { findGradedFolder } from './submissions.ts';
  * ClassInputError.
  */
 export async function readSavedInputs(
-  { store: { data }, out }: OpenedClass,
+  { store: { data }, out }: { readonly store: ClassStore; readonly out: string },
   catalog: readonly Exercise[],
-  copy?: OpenedClass,
+  copy?: { readonly store: ClassStore },
 ): Promise<ReadClassOptions> {
   const inputs = await readWeekInputs(data, out);
   if (!inputs) throw olderClassError(out);

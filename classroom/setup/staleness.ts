@@ -12,10 +12,11 @@ import { isDifferentAssignment } from '../assignment/is-different-assignment.ts'
 import { ClassInputError } from '../common/class-input-error.ts';
 import { isForbidden } from '../common/file-errors.ts';
 import { toReadError } from '../common/read-input-bytes.ts';
+import { shortenPath } from '../common/shorten-path.ts';
 import { readArchiveEntries } from '../intake/readers/archive-entries.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import type { GradedInputs, GradeUse, InputChange } from './graded-inputs.ts';
-import { findAssignmentFile, readSavedFile, shortenPath } from './input-files.ts';
+import { findAssignmentFile, readSavedFile } from './input-files.ts';
 import { listOtherWeeks } from './other-weeks.ts';
 import { findWeekOfDownload } from './reused-files.ts';
 import { findRosterChanges } from './roster-changes.ts';

@@ -2,16 +2,21 @@ import * as v from 'valibot';
 import { GradingRulesSchema } from '../assignment/grading-rules.ts';
 import { IdentitySchema, OwnerSchema } from '../assignment/identity.ts';
 import { listOf, pairOf } from '../common/stored-json.ts';
-import { EvidenceSchema } from '../discovery/evidence.ts';
-import type { Gradebook } from '../gradebook/gradebook.ts';
-import { StoredQuestionSchema } from '../gradebook/questions.ts';
-import { UncertainTimesSchema } from '../gradebook/time-doubts.ts';
 import { LearnerHistorySchema } from '../times/upload-record.ts';
-import { ClassRequirementsSchema } from '../workers/compatibility.ts';
 import { ClassSetupSchema } from './class-setup.ts';
+import { EvidenceSchema } from './evidence.ts';
 import { StoredNamesSchema } from './known-names.ts';
+import type { StoredLearner } from './parse-rows.ts';
+import { StoredQuestionSchema } from './questions.ts';
+import { ClassRequirementsSchema } from './requirements.ts';
+import { UncertainTimesSchema } from './uncertain-times.ts';
 
 const strings = listOf(v.string());
+
+/** The part of a saved `Gradebook` that the store and a change of roster need to know. */
+interface Baseline {
+  readonly rows: readonly { readonly learner: StoredLearner }[];
+}
 
 /** A saved gradebook only serves to list what changed, so only what identifies a grade is checked. */
 const BaselineSchema = v.looseObject({
@@ -24,7 +29,7 @@ const BaselineSchema = v.looseObject({
       cells: listOf(v.looseObject({ exercise: v.string(), points: v.number(), of: v.number() })),
     }),
   ),
-}) as v.GenericSchema as v.GenericSchema<Gradebook>;
+}) as v.GenericSchema as v.GenericSchema<Baseline>;
 
 /**
  * The class-wide values in the `facts` table, by their stored names. A default is the value in a

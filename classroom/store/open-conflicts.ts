@@ -1,8 +1,8 @@
 import { formatNameList } from '../common/format-name-list.ts';
-import { hashRow } from '../merge/read-entries.ts';
 import { adjustmentTables } from './adjustment-log.ts';
 import type { ClassData } from './class-data.ts';
 import type { Fact } from './fact-schemas.ts';
+import { hashRow } from './hash-row.ts';
 
 type OpenConflicts = Fact<'conflicts'>;
 

@@ -10,9 +10,9 @@ import {
   formatTarget,
   getWorth,
 } from '../gradebook/overrides.ts';
-import type { Question } from '../gradebook/questions.ts';
 import type { ManualExtension, Override, TeamAttribution } from '../store/adjustments.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
+import type { Question } from '../store/questions.ts';
 import { identifyChange } from './follow-work.ts';
 
 type Rivals<Row> = readonly (readonly Row[])[];

@@ -2,7 +2,6 @@ import { resolve } from 'node:path';
 import { Answers, formatAnswerInstructions, type StoredAnswers } from '../assignment/answers.ts';
 import { formatIdentity, type Identity } from '../assignment/identity.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
-import type { Question } from '../gradebook/questions.ts';
 import { type Doubt, People } from '../people/link-people.ts';
 import {
   describeDoubt,
@@ -10,6 +9,7 @@ import {
   invalidAnswerError,
   listChoices,
 } from '../people/wording.ts';
+import type { Question } from '../store/questions.ts';
 import type { Week } from './week.ts';
 
 /** One student's gradebook rows by week, earliest first. */

@@ -5,7 +5,7 @@ import {
   getExtendedDueMs,
   type Lateness,
 } from '../assignment/late-policy.ts';
-import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
+import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { LateMark } from './time-evidence.ts';
 
 /** Why an upload has its time. */
@@ -75,8 +75,8 @@ export function getDeadline(
 
 /** Computes an attempt's lateness against the student's own deadline. */
 export function getAttemptLateness(
-  work: Pick<StoredWork, 'submittedMs' | 'late'>,
-  learner: Pick<StoredLearner, 'submittedMs' | 'extension'>,
+  work: { readonly submittedMs?: number | null; readonly late?: boolean | null },
+  learner: Pick<RosterLearner, 'submittedMs' | 'extension'>,
   { dueMs, late, timeZone = null }: Omit<Deadline, 'extension'>,
 ): Lateness {
   const submittedMs = work.submittedMs ?? learner.submittedMs;

@@ -1,12 +1,14 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { findDurationUnit } from '../assignment/duration.ts';
+import type { Meaning } from '../assignment/meanings.ts';
+import { meanings } from '../assignment/meanings.ts';
 import { NameSearch } from '../assignment/name-search.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { orderAttempts } from '../discovery/numbered-attempts.ts';
 import type { UnparsedValue } from '../discovery/unparsed-value.ts';
 import { getColumnKind } from '../tables/column-kinds.ts';
 import { collectValues } from './collect-values.ts';
-import { canApply, excuse, interpret, type Meaning, meanings } from './meanings.ts';
+import { canApply, excuse, interpret } from './meanings.ts';
 import { findPartners, sharePartnersWork } from './partners.ts';
 
 /**

@@ -1,7 +1,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { ClassSubmissions } from '../discovery/class-submissions.ts';
 import { type GradeIssue, toQuestions } from '../discovery/grade-issues.ts';
-import type { Question } from '../gradebook/questions.ts';
+import type { Question } from '../store/questions.ts';
 import { getDeadline, getPenalty } from '../times/upload-time.ts';
 
 /** Asks about times with an ambiguous time zone, if the late penalty depends on the answer. */

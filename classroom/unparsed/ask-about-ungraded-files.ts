@@ -7,8 +7,8 @@ import {
   listStartedExercises,
 } from '../discovery/find-exercise-files.ts';
 import { type GradeIssue, toQuestions } from '../discovery/grade-issues.ts';
-import type { Question } from '../gradebook/questions.ts';
 import { containsCode, isExpectedFile, type SideFile } from '../intake/side-file.ts';
+import type { Question } from '../store/questions.ts';
 
 /** The only answer on offer for a kind of file that isn't graded. */
 const noWorkChoice = { ignore: 'these files contain no work that counts' } as const;

@@ -5,16 +5,18 @@
 import { groupBy } from '../../platform/index.ts';
 import { type Answers, abbreviate } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import type { Meaning } from '../assignment/meanings.ts';
+import { meanings } from '../assignment/meanings.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { extensionEndsEarly } from '../discovery/early-extensions.ts';
 import { type GradeIssue, listLatePenalties, toQuestions } from '../discovery/grade-issues.ts';
 import { resolveSubmissionTimes } from '../discovery/resolve-submission-times.ts';
 import type { UnparsedValue } from '../discovery/unparsed-value.ts';
-import type { Question } from '../gradebook/questions.ts';
+import type { Question } from '../store/questions.ts';
 import { calculateAdvice } from '../tables/workbook.ts';
 import { profileColumn } from './column-profile.ts';
-import { canApply, describeSource, excuse, interpret, type Meaning, meanings } from './meanings.ts';
+import { canApply, describeSource, excuse, interpret } from './meanings.ts';
 import {
   type Candidate,
   type Concern,

@@ -6,8 +6,8 @@ import type { ClassSubmissions } from '../discovery/class-submissions.ts';
 import { listMissing } from '../discovery/describe-attempt.ts';
 import { toNamePattern } from '../discovery/file-patterns.ts';
 import { hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
-import type { Question } from '../gradebook/questions.ts';
 import { isExpectedFile } from '../intake/side-file.ts';
+import type { Question } from '../store/questions.ts';
 import { listUngradedFiles } from './ask-about-ungraded-files.ts';
 
 /**

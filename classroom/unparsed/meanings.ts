@@ -1,6 +1,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { type DurationUnit, findDuration, findDurationUnit } from '../assignment/duration.ts';
 import { type Extension, getExtendedDueMs } from '../assignment/late-policy.ts';
+import type { Meaning } from '../assignment/meanings.ts';
 import { isBlankValue, isYes } from '../assignment/roster-cells.ts';
 import { type RosterLearner, withSource } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
@@ -11,24 +12,6 @@ import { thresholds } from '../discovery/thresholds.ts';
 import type { UnparsedValue } from '../discovery/unparsed-value.ts';
 import { resolveTimeZone } from '../intake/downloads/parse-platform-time.ts';
 import { addEvidence, getTimestamp, type LateMark } from '../times/time-evidence.ts';
-
-/**
- * The answers that a teacher can give when asked what an unrecognized roster column or file field
- * means. `interpret` applies one to a student.
- */
-export const meanings = {
-  submitted: 'this is the submission time',
-  late: 'this says whether work was late, or how late (numbers are days)',
-  extension: "this is the student's own deadline, or extra time",
-  days: 'this is an extension in days',
-  hours: 'this is an extension in hours',
-  until: "this is the student's own deadline",
-  partner: 'students share their work with the people they name',
-  team: 'students with the same value share their work',
-  excused: 'these students get no grade',
-  ignore: "this doesn't affect any grade",
-} as const;
-export type Meaning = keyof typeof meanings;
 
 /**
  * Returns the student as they would be if the value had this meaning. The array is empty if the

@@ -20,9 +20,9 @@ import { hasStartedWork } from '../discovery/find-exercise-files.ts';
 import { formatLearner } from '../discovery/format-learner.ts';
 import { type GradeIssue, toQuestions } from '../discovery/grade-issues.ts';
 import { thresholds } from '../discovery/thresholds.ts';
-import type { Question } from '../gradebook/questions.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
 import type { SideFile } from '../intake/side-file.ts';
+import type { Question } from '../store/questions.ts';
 import { getColumnKind } from '../tables/column-kinds.ts';
 import { readFields, truncateMiddle } from './read-fields.ts';
 

@@ -6,6 +6,7 @@
 // classroom/README.md has an overview.
 
 import type { Assignment } from '../assignment/assignment.ts';
+import type { Meaning } from '../assignment/meanings.ts';
 import { isBlankValue, isNoGroup, isYes } from '../assignment/roster-cells.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import {
@@ -20,7 +21,7 @@ import type { UnparsedValue } from '../discovery/unparsed-value.ts';
 import { isTrusted } from '../times/upload-time.ts';
 import { notesFilePattern } from './collect-values.ts';
 import type { ColumnProfile } from './column-profile.ts';
-import { listTimes, type Meaning } from './meanings.ts';
+import { listTimes } from './meanings.ts';
 
 /** A value, the student it's about, and statistics on the other values in its column. */
 export interface Candidate {

@@ -1,19 +1,10 @@
-import * as v from 'valibot';
 import type { Exercise } from '../../exercises/index.ts';
 import type { SandboxStrength } from '../../grader/hosting.ts';
 import { loadSuiteCode } from '../../grader/hosting.ts';
 import { courseVersion } from '../../grader/index.ts';
 import { graderVersion, toCourseVersion } from '../grading/grader-version.ts';
 import type { Job } from '../store/job-queue.ts';
-
-export const ClassRequirementsSchema = v.object({
-  /** See `graderVersion`. */
-  course: v.string(),
-  sandbox: v.picklist(['required', 'auto', 'none']),
-});
-
-/** What a class requires of every worker, so that they all reach the same verdicts. */
-export type ClassRequirements = Readonly<v.InferOutput<typeof ClassRequirementsSchema>>;
+import type { ClassRequirements } from '../store/requirements.ts';
 
 /**
  * Thrown when this machine must not grade a class because its verdicts might differ. The message

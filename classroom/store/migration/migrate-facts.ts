@@ -4,12 +4,12 @@ import { basename } from 'node:path';
 import { createProfiles, RosterComparison } from '../../assignment/compare-rosters.ts';
 import type { GradingRules } from '../../assignment/grading-rules.ts';
 import { type Rosters, toIdentity } from '../../assignment/identity.ts';
-import type { Question } from '../../gradebook/questions.ts';
-import type { UncertainTimes } from '../../gradebook/time-doubts.ts';
 import type { LearnerHistory } from '../../times/upload-record.ts';
 import type { Fact, FactName } from '../fact-schemas.ts';
 import { createNameLookup } from '../known-names.ts';
 import type { StoredLearner } from '../parse-rows.ts';
+import type { Question } from '../questions.ts';
+import type { UncertainTimes } from '../uncertain-times.ts';
 import { addBases } from './migrate-questions.ts';
 import { migrateUploads, type StoredHistory } from './migrate-uploads.ts';
 

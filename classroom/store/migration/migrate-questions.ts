@@ -1,6 +1,6 @@
 // Earlier releases only recorded what a question was about in its text. These patterns match their
 // wording, so they must not follow changes to today's.
-import type { Question } from '../../gradebook/questions.ts';
+import type { Question } from '../questions.ts';
 
 const entryPattern = /^(?:Is "(.*)" another upload |Whose work is "(.*)"\? It isn't matched)/s;
 const attemptPattern = /\d+ is "(.*?)"(?=, \d+ is "|\.$)/gs;

@@ -5,7 +5,7 @@ import type { Exercise } from '../../../exercises/index.ts';
 import { createDefaultAssignment } from '../../assignment/assignment.ts';
 import type { GradingRules } from '../../assignment/grading-rules.ts';
 import { ClassInputError } from '../../common/class-input-error.ts';
-import { shortenPath } from '../../setup/input-files.ts';
+import { shortenPath } from '../../common/shorten-path.ts';
 
 /** Hashes of the sorted exercise ids of each release that saved no setup. The list never grows. */
 const earlyReleases: readonly string[] = [
