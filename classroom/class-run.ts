@@ -15,17 +15,19 @@ import type { Assignment } from './assignment/assignment.ts';
 import { isDifferentAssignment } from './assignment/is-different-assignment.ts';
 import { readRoster } from './assignment/roster.ts';
 import type { RosterLearner } from './assignment/roster-learner.ts';
+import type { AuthorAnswer } from './authors/author-answers.ts';
+import { pickAuthorAnswers } from './authors/author-answers.ts';
 import type { CourseClass } from './class.ts';
 import { ClassInputError } from './common/class-input-error.ts';
 import { formatOutOption } from './common/out-option.ts';
 import { shortenPath } from './common/shorten-path.ts';
-import { areMostGroupsDivided } from './discovery/divided-groups.ts';
+import type { GroupMeaning } from './discovery/class-submissions.ts';
 import type { DownloadRelation } from './discovery/earlier-uploads.ts';
+import type { AuthorOptions } from './discovery/share-uploads.ts';
 import { teamFolderSubject } from './discovery/team-folders.ts';
 import type { Enrolled, EnrollmentData } from './enroll.ts';
 import type { Findings } from './reading/findings.ts';
 import { type Preview, previewClass } from './reading/preview.ts';
-import { carryOverGroups } from './setup/carry-over-groups.ts';
 import {
   type AssignmentFile,
   chooseAssignment,
@@ -56,7 +58,6 @@ import { emptyRosterCopies, findRosterCopies, isSavedWhole } from './setup/roste
 import { checkGroups, checkRosterPath } from './setup/run-checks.ts';
 import type { RunRequest } from './setup/run-request.ts';
 import { readSavedRoster } from './setup/saved-roster.ts';
-import { describeMoves, findTeamChange, type TeamChange } from './setup/saved-teams.ts';
 import {
   downloadFolder,
   findSavedDownload,
@@ -64,6 +65,7 @@ import {
   openDownload,
   type SubmissionsLocation,
 } from './setup/submissions.ts';
+import { listTeamChanges } from './setup/team-changes.ts';
 import { trimRoster } from './setup/trim-roster.ts';
 import type { ClassSetup } from './store/class-setup.ts';
 import { requireLegacyInputs } from './store/migration/unsaved-setup.ts';
@@ -85,8 +87,9 @@ export class ClassRun {
   #tempFolder: string | undefined;
   /** While it's true, downloads are unpacked in a temporary folder, because the run may be rejected. */
   #mayLackAssignment: boolean;
-  readonly #notes: string[] = [];
-  #teamChange: TeamChange | undefined;
+  /** How the roster's teams differ from the week's saved ones. */
+  #teamChanges: readonly string[] = [];
+  #authorAnswers: readonly AuthorAnswer[] = [];
   readonly #rosterFile: RosterInput | undefined;
   readonly #answers: Answers;
   readonly #savedSetup: ClassSetup | undefined;
@@ -106,19 +109,12 @@ export class ClassRun {
     );
     try {
       await run.#read();
+      run.#takeAuthorAnswers();
       if (!previous) await run.#startNewClass();
-      const moves = await run.#listMoves();
-      if (!doubt && moves.length === 0) return run;
-      if (moves.length > 0 || !doubt?.isAboutTeams || !run.#teamChange?.isOnlyChange)
-        throw askAboutRoster(doubt, moves);
-      // Another week's teams move no grade here today, but they could with the next upload.
-      request.log?.(
-        `${doubt.text} This week keeps its teams, unless you add --answer roster=current.`,
-      );
-      return await ClassRun.prepare(
-        { ...request, answer: { ...request.answer, roster: 'saved' } },
-        catalog,
-      );
+      await run.#compareTeams();
+      const changes = getAnswer(request, 'roster') ? [] : run.#teamChanges;
+      if (doubt || changes.length > 0) throw askAboutRoster(doubt, changes);
+      return run;
     } catch (error) {
       run.close();
       throw error;
@@ -126,7 +122,7 @@ export class ClassRun {
   }
 
   private constructor(
-    private request: RunRequest,
+    private readonly request: RunRequest,
     private readonly catalog: readonly Exercise[],
     private readonly previous: PreviousRun | null,
   ) {
@@ -150,7 +146,7 @@ export class ClassRun {
     const roster = this.#rosterFile;
     const assignment = this.#assignmentFile;
     const change = existsSync(path) ? undefined : 'gone';
-    const groups = this.request.groups ?? this.previous?.groups;
+    const groups = this.#groups;
     const parts = [
       describeInputFile({
         path: shortenPath(download?.path ?? path),
@@ -164,7 +160,9 @@ export class ClassRun {
       this.#omittedCount > 0 &&
         `without ${pluralize(this.#omittedCount, 'exercise')} added to the course since this class was first graded`,
       groups && `groups as ${groups}`,
-      ...this.#answers.list().map((pair) => `answer "${pair.join('=')}"`),
+      ...[...this.#answers.list(), ...this.#authorAnswers].map(
+        (pair) => `answer "${pair.join('=')}"`,
+      ),
     ];
     return `Using ${parts.filter(Boolean).join(', ')}.`;
   }
@@ -177,14 +175,15 @@ export class ClassRun {
     return this.#checkOptions(await this.#preview());
   }
 
-  #preview(roster: readonly RosterLearner[] | null = this.#roster): Promise<Preview> {
+  #preview(): Promise<Preview> {
     const { assignment, catalog, previous } = this;
     const input = {
       dir: this.#submissions.dir,
       excludedPaths: this.#excludedPaths,
-      roster,
+      roster: this.#roster,
       answers: this.#answers,
-      groups: this.request.groups ?? previous?.groups,
+      groups: this.#groups,
+      ...this.#authorOptions,
       assignment,
       relation: this.#relation,
       catalog,
@@ -220,7 +219,7 @@ export class ClassRun {
       this.#excludedPaths,
       this.request.groups,
       this.#answers,
-      { check, relation: this.#relation },
+      { check, relation: this.#relation, ...this.#authorOptions },
     );
     const applied: string[] = [];
     for (const { apply } of requests)
@@ -276,29 +275,37 @@ export class ClassRun {
       });
   }
 
-  /** Says who would get other work or marks with the roster's teams, unless the teacher has decided. */
-  async #listMoves(): Promise<string[]> {
-    const { request, previous, assignment } = this;
-    if (!previous || !this.#roster || request.preview || request.dryRun) return [];
-    if (isDifferentAssignment(previous.rules, assignment)) return [];
-    const change = await findTeamChange(previous, this.#roster, this.#answers);
-    this.#teamChange = change;
-    if (!change || getAnswer(request, 'roster')) return [];
-    const before = await this.#preview(change.savedTeams);
-    return describeMoves(change, before, await this.#preview(), assignment);
+  async #compareTeams(): Promise<void> {
+    const { previous } = this;
+    if (!previous || !this.#roster || isDifferentAssignment(previous.rules, this.assignment))
+      return;
+    this.#teamChanges = await listTeamChanges(previous, this.#roster, this.#answers, this.#groups);
   }
 
-  /** Catches a forgotten `--assignment`, and takes over another week's `--groups`. */
+  /** Answers about authors are stored with their uploads, rather than with the other answers. */
+  #takeAuthorAnswers(): void {
+    const { request, previous } = this;
+    const given = new Answers(omitFileAnswers(request)).list();
+    const students = this.#roster ?? previous?.learners ?? [];
+    this.#authorAnswers = pickAuthorAnswers(given, previous?.authors ?? [], students);
+    for (const [subject] of this.#authorAnswers)
+      this.#answers.withdraw(subject, new Answers(this.#savedSetup?.answers));
+  }
+
+  get #authorOptions(): Omit<AuthorOptions, 'groups'> {
+    return { authorAnswers: this.#authorAnswers, rosterAnswer: getAnswer(this.request, 'roster') };
+  }
+
+  get #groups(): GroupMeaning | undefined {
+    const { request, previous } = this;
+    const isSameWeek = previous && !isDifferentAssignment(previous.rules, this.assignment);
+    return request.groups ?? (isSameWeek ? previous.groups : undefined);
+  }
+
+  /** Catches a forgotten `--assignment`. */
   async #startNewClass(): Promise<void> {
     const { request } = this;
     if (!this.#assignmentFile) assertNoAssignmentNamed((await this.#preview()).submitted);
-    const carried = await carryOverGroups(request, this.#roster, async () =>
-      areMostGroupsDivided((await this.#preview()).submitted, this.#roster, this.assignment),
-    );
-    if (carried) {
-      this.request = { ...request, groups: carried.groups };
-      this.#notes.push(carried.note);
-    }
     this.#mayLackAssignment = false;
     if (!this.#tempFolder || request.dryRun || request.preview) return;
     this.close();
@@ -345,7 +352,6 @@ export class ClassRun {
     const hasFolders = this.#answers.wasQueried(teamFolderSubject);
     const notes = hasFolders ? [] : checkGroups(this.request.groups, this.#roster, findings);
     if (!this.#assignmentFile) notes.push(describeMissingAssignment(this.assignment));
-    notes.push(...this.#notes);
     if (this.#previousRoster !== this.#savedSetup?.previousRoster)
       notes.push(
         "The roster's groups have changed. To go back, grade with `--answer roster=previous`.",
@@ -355,7 +361,7 @@ export class ClassRun {
 
   get #previousRoster(): ClassSetup['previousRoster'] {
     const { roster, previousRoster } = this.#savedSetup ?? {};
-    return this.#teamChange?.isRegrouped ? roster! : previousRoster;
+    return this.#teamChanges.length > 0 ? roster! : previousRoster;
   }
 
   #hasNewLocation(): boolean {
@@ -400,7 +406,6 @@ export class ClassRun {
       previousRoster: this.#previousRoster,
       assignment: assignment ? { ...toSavedFile(assignment), isNamed: assignment.isNamed } : null,
       answers: this.#answers.toStored(),
-      isDivided: areMostGroupsDivided(found.submitted, this.#roster, this.assignment),
     };
   }
 }

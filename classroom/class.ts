@@ -16,6 +16,7 @@ import type { ClassPages } from './class-pages.ts';
 import { NoClassError } from './common/class-input-error.ts';
 import type { GroupMeaning } from './discovery/class-submissions.ts';
 import type { DownloadRelation } from './discovery/earlier-uploads.ts';
+import type { AuthorOptions } from './discovery/share-uploads.ts';
 import { type Enrolled, type EnrollmentData, enroll } from './enroll.ts';
 import type { EnrolledAdditions } from './enroll-additions.ts';
 import type { ExportOptions } from './export/export.ts';
@@ -58,7 +59,7 @@ export interface GradeClassOptions {
 }
 
 /** Extra options that `class grade` passes when enrolling. */
-export interface EnrollOptions {
+export interface EnrollOptions extends Omit<AuthorOptions, 'groups'> {
   readonly relation?: DownloadRelation;
   /**
    * Inspects the input before anything is stored, and throws to reject it. Returns the setup to save
@@ -154,11 +155,15 @@ export class CourseClass extends AdjustableClass {
     excludedPaths: readonly string[] = [],
     groups?: GroupMeaning,
     answers?: Answers,
-    { check, relation }: EnrollOptions = {},
+    { check, ...options }: EnrollOptions = {},
   ): Promise<Enrolled> {
     await checkSuites(assignment, this.catalog);
     const { data } = this.store;
     this.clearUnfinished();
+    // Each week needs its own answer, even in a folder that held another one.
+    const meaning =
+      groups ??
+      (this.hasDifferentAssignment(assignment) ? undefined : await data.facts.get('groups'));
     const accept = async (input: EnrollmentData) => {
       const setup = await check?.(input);
       const excused = listExcused(assignment, input.learners, roster);
@@ -169,15 +174,15 @@ export class CourseClass extends AdjustableClass {
         if (old) await data.adjustments.recordWorths((one) => getOriginalWorth(one, old));
         await data.facts.set('rules', this.cachedRules);
         await data.facts.set('names', listKnownNames(roster ?? []));
-        if (groups) await data.facts.set('groups', groups);
+        await data.facts.set('groups', meaning);
         if (setup) await data.facts.set('set-up', setup);
       };
     };
     const { catalog, trees } = this;
     const enrolled = await enroll(this.store, {
       ...{ dir, excludedPaths, roster, answers, assignment, catalog, trees, accept },
-      groups: groups ?? (await data.facts.get('groups')),
-      relation,
+      ...options,
+      groups: meaning,
     });
     await this.shareSubmissions();
     await updateFingerprints(this);

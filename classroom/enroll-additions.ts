@@ -1,4 +1,5 @@
 import { basename, dirname } from 'node:path';
+import { settleOverrides } from './authors/settle-changes.ts';
 import { formatNameList } from './common/format-name-list.ts';
 import type {
   ClassSubmissions,
@@ -20,7 +21,6 @@ import type { ClassStore } from './store/class-store.ts';
 import { olderClassError } from './store/migration/unsaved-setup.ts';
 import type { Question } from './store/questions.ts';
 import { getQuestionKey } from './store/questions.ts';
-import { keepWithWork, readActiveOverrides } from './teams/read-teams.ts';
 
 /** The students whose added work was enrolled, and what to tell the teacher about them. */
 export interface EnrolledAdditions {
@@ -70,23 +70,23 @@ export async function enrollAdditions(
   const rows = await keepResults(await createRows(changed, assignment), changed, options);
   await store.queue.put(rows.jobs);
   await data.transaction(async (data) => {
-    await keepWithWork(data, async () => {
-      await data.enroll(
-        learners.map((old) => rows.learners.find(({ id }) => id === old.id) ?? old),
-        [...works.filter(({ learner }) => !ids.has(learner)), ...rows.works],
-      );
-      await saveUploadHistory(data, changed, stored.uploads);
-    });
+    await data.enroll(
+      learners.map((old) => rows.learners.find(({ id }) => id === old.id) ?? old),
+      [...works.filter(({ learner }) => !ids.has(learner)), ...rows.works],
+    );
+    await data.saveAuthors(submitted.authors);
+    await saveUploadHistory(data, changed, stored.uploads);
     const evidence = new Map(await data.facts.get('evidence'));
     for (const one of changed) evidence.set(one.person.id, collectEvidence(one, assignment));
     await data.facts.set('evidence', [...evidence]);
     const asked = (await data.facts.get('questions')) ?? [];
     await saveQuestions(data, replaceQuestions(asked, findings.questions, isReplaced));
   });
+  const overrides = settleOverrides(await data.listCurrentChanges('overrides')).active;
   const notes = [
     ...changed.flatMap(describeOlderAddition),
     ...(await describeMissingRemarks(data, inputs, changed)),
-    ...describeOutdatedOverrides(await readActiveOverrides(data), works, rows.works),
+    ...describeOutdatedOverrides(overrides, works, rows.works),
   ];
   return { ids, notes };
 }

@@ -2,6 +2,7 @@ import type { Exercise } from '../exercises/index.ts';
 import { loadSuiteCode } from '../grader/hosting.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { isSameZone } from './assignment/time-zone.ts';
+import { settleOverrides } from './authors/settle-changes.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './discovery/class-submissions.ts';
 import { listUploadTimes } from './discovery/class-submissions.ts';
 import { describeAttemptProblems, describeUnrelatedFiles } from './discovery/describe-attempt.ts';
@@ -26,7 +27,6 @@ import type { NewJob } from './store/job-queue.ts';
 import type { StoredLearner, StoredWork } from './store/parse-rows.ts';
 import type { Question } from './store/questions.ts';
 import { toStoredQuestions } from './store/questions.ts';
-import { keepWithWork, readActiveOverrides } from './teams/read-teams.ts';
 import { isMarkedLate } from './times/time-evidence.ts';
 import type { UploadTime } from './times/upload-time.ts';
 
@@ -77,13 +77,11 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
   });
   await store.queue.put(jobs);
   return store.data.transaction(async (data) => {
-    const save = async (): Promise<void> => {
-      await saveInput?.(data);
-      await change.save(data);
-      await data.enroll(learners, works);
-      await saveUploadHistory(data, submitted.learners, history);
-    };
-    await keepWithWork(data, save, (id) => change.getCurrentId(id));
+    await saveInput?.(data);
+    await change.save(data);
+    await data.enroll(learners, works);
+    await data.saveAuthors(submitted.authors);
+    await saveUploadHistory(data, submitted.learners, history);
     const evidence = submitted.learners.map(
       (learner) => [learner.person.id, collectEvidence(learner, assignment)] as const,
     );
@@ -91,7 +89,7 @@ export async function enroll(store: ClassStore, input: ClassInput): Promise<Enro
     await data.facts.set('entries', submitted.learners.map(listEntries));
     await saveQuestions(data, findings.questions);
     await data.facts.set('not matched', findings.notMatched);
-    const overrides = await readActiveOverrides(data);
+    const overrides = settleOverrides(await data.listCurrentChanges('overrides')).active;
     const notes = [
       ...findings.notes,
       ...describeOutdatedOverrides(overrides, previousWorks, works),

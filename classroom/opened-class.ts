@@ -29,9 +29,9 @@ import type { Override } from './store/adjustments.ts';
 import { getAttemptNumber } from './store/attempts.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { readCorrectedUploads } from './store/corrections.ts';
+import { addressChanges } from './store/current-changes.ts';
 import { fetchTree } from './store/fetch-tree.ts';
 import type { StoredWork } from './store/parse-rows.ts';
-import { readSharedLog, readTeams } from './teams/read-teams.ts';
 
 /**
  * Reads a class from its output directory: its rules, its grades and the learners' submissions.
@@ -59,13 +59,14 @@ export class OpenedClass {
     // during marking.
     this.cachedRules = (await data.facts.get('rules')) ?? this.cachedRules;
     const works = await data.works();
-    const teams = await readTeams(data);
-    const overrides = await readSharedLog(data, 'overrides', teams);
-    const records = await this.loadRecordsForScoring(works, overrides);
+    const authors = await data.facts.get('authors');
+    const overrides = await data.adjustments.list('overrides');
+    const records = await this.loadRecordsForScoring(works, addressChanges(overrides, authors));
     const { count } = this.rules();
     const grades = computeGradebook(this.rules(), {
       works,
       overrides,
+      authors,
       learners: await data.learners(),
       uploads: await readCorrectedUploads(data),
       unsureTimes: await data.facts.get('unsure times'),
@@ -73,7 +74,7 @@ export class OpenedClass {
       evidence: new Map(await data.facts.get('evidence')),
       jobs: await data.jobs(),
       decisions: await data.adjustments.list('decisions'),
-      extensions: await readSharedLog(data, 'extensions', teams),
+      extensions: await data.adjustments.list('extensions'),
       getShare: (id, job, groupOverrides) => {
         const record = (job?.done && records.get(job.id)) || null;
         const usesJobPoints = groupOverrides.length === 0 && (count === 'tests' || !record);
@@ -82,7 +83,7 @@ export class OpenedClass {
           : scoreFraction(count, this.exercise(id), record, groupOverrides);
       },
     });
-    return addMarking(grades, data, teams);
+    return addMarking(grades, data);
   }
 
   /** Returns the grades from before the run that's in progress or was interrupted, if any. */

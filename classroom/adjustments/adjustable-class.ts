@@ -1,25 +1,21 @@
 import { formatLearnerName } from '../assignment/learner-name.ts';
 import { parseExtension } from '../assignment/parse-extension.ts';
+import { settleOverrides } from '../authors/settle-changes.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { getCell } from '../gradebook/get-cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { OpenedClass } from '../opened-class.ts';
 import type { NewAdjustment } from '../store/adjustment-log.ts';
 import type { Override } from '../store/adjustments.ts';
-import { readActiveOverrides } from '../teams/read-teams.ts';
 import { type AddWorkOptions, addWork } from './add-work.ts';
 import { CommentedFiles } from './commented-files.ts';
 import { type CorrectTimeOptions, correctTime, describeAttempts } from './correct-time.ts';
 import { findLearnerCell, findLearnerRow } from './find-learner-row.ts';
 import { splitLines } from './find-line.ts';
 import { type HistoryEntry, readHistory } from './history.ts';
-import {
-  findRecipients,
-  type Recipients,
-  saveChange,
-  saveExtension,
-  type TeamChange,
-} from './recipients.ts';
+import { findRecipients, type Recipients } from './recipients.ts';
+import type { TeamChange } from './save-change.ts';
+import { saveChange, saveExtension } from './save-change.ts';
 import { createOverride, type SetPointsOptions } from './set-points.ts';
 
 /** A request about one learner, who may be named in any way that `findLearnerRow` accepts. */
@@ -31,7 +27,7 @@ type Request<Fields> = Readonly<
   }
 >;
 
-/** With `recipients`, the same change is stored for each of them. They should include the learner. */
+/** Without `recipients`, a change is the learner's own. They should include the learner. */
 type TeamRequest<Fields> = Request<Fields & { recipients?: Recipients }>;
 
 /**
@@ -47,8 +43,8 @@ export class AdjustableClass extends OpenedClass {
   }
 
   /** Lists the manual points that count. A team's are listed for each member. */
-  listOverrides(): Promise<readonly Override[]> {
-    return readActiveOverrides(this.store.data);
+  async listOverrides(): Promise<readonly Override[]> {
+    return settleOverrides(await this.store.data.listCurrentChanges('overrides')).active;
   }
 
   /**
@@ -71,7 +67,8 @@ export class AdjustableClass extends OpenedClass {
     request: TeamRequest<{ text: string | null; reason: string }>,
   ): Promise<GradebookRow[]> {
     const { text, reason, since } = request;
-    const recipients = request.recipients ?? (await findRecipients(this, request.learner));
+    const recipients =
+      request.recipients ?? (await findRecipients(this, request.learner, { isExtension: true }));
     const extension = text === null ? null : parseExtension(text, this.rules());
     return saveExtension(this, recipients, { extension, text, reason }, since);
   }

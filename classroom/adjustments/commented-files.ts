@@ -3,8 +3,6 @@ import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { LineComment } from '../store/adjustments.ts';
-import { readSharedLog } from '../teams/read-teams.ts';
-import { isHeld } from '../teams/settle-adjustments.ts';
 import { type PlacedComment, type PlacedComments, placeComments } from './place-comments.ts';
 
 /**
@@ -24,13 +22,24 @@ export class CommentedFiles {
   ) {}
 
   static async read(course: OpenedClass): Promise<CommentedFiles> {
-    // A former team's comment is about other code, even if that has the same line.
-    const all = (await readSharedLog(course.store.data, 'comments')).filter(isHeld);
+    const all = await course.store.data.listCurrentChanges('comments');
+    // A student's own comment beats their team's on the same line.
+    const isBeaten = (one: LineComment, others: readonly LineComment[]): boolean =>
+      Boolean(one.uploadId) &&
+      others.some(
+        ({ uploadId, job, line, text }) =>
+          !uploadId && text && job === one.job && line === one.line,
+      );
     const comments = groupBy(all, ({ learner, exercise }) => `${learner}\n${exercise}`);
+    for (const [key, rows] of comments)
+      comments.set(
+        key,
+        rows.filter((one) => !isBeaten(one, rows)),
+      );
     return new CommentedFiles(course, comments);
   }
 
-  /** Returns every comment ever made on a learner's exercise, oldest first. */
+  /** Returns the comments on any version of a learner's exercise, oldest first. */
   list(learner: string, { exercise }: GradebookCell): readonly LineComment[] {
     return this.comments.get(`${learner}\n${exercise}`) ?? [];
   }

@@ -10,6 +10,7 @@ import { formatLearnerName, formatLearners } from '../assignment/learner-name.ts
 import type { DateRules } from '../assignment/parse-date-time.ts';
 import { parseExtension, validateExtension } from '../assignment/parse-extension.ts';
 import { parseValidatedJson } from '../assignment/parse-validated-json.ts';
+import { RosterTeams } from '../authors/roster-teams.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { fileExists } from '../common/file-errors.ts';
 import { normalizeId } from '../common/normalize.ts';
@@ -17,14 +18,20 @@ import { shortenPath } from '../common/shorten-path.ts';
 import { canOpenFolder } from '../intake/entry.ts';
 import {
   type LearnerNames,
+  listMatchingLearners,
+  listMembers,
   resolveLearner,
   resolveLearnerOrTeam,
 } from '../matching/resolve-learner.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { listChildren } from '../setup/other-weeks.ts';
+import { readNearestRoster } from '../setup/team-changes.ts';
 import { getAuthorName } from '../store/author.ts';
+import { createUploadId } from '../store/authorship.ts';
 import { hasClass } from '../store/open-store.ts';
-import { findRecipients, saveExtension } from './recipients.ts';
+import type { Recipients } from './recipients.ts';
+import { findRecipients } from './recipients.ts';
+import { saveExtension } from './save-change.ts';
 
 const format = 'course/early-requests/v1';
 
@@ -34,6 +41,8 @@ const RequestSchema = v.object({
   extension: v.nullable(v.string()),
   /** Whether the extension is for the student's whole team. */
   team: v.optional(v.boolean()),
+  /** The ids of that team's members at the time, if an earlier week knew the roster. */
+  members: v.optional(v.array(v.string())),
   reason: v.string(),
   atMs: v.number(),
   author: v.nullable(v.string()),
@@ -41,7 +50,9 @@ const RequestSchema = v.object({
 const FileSchema = v.object({ format: v.literal(format), requests: v.array(RequestSchema) });
 
 type StoredRequest = v.InferOutput<typeof RequestSchema>;
-export type EarlyRequest = Omit<StoredRequest, 'atMs' | 'author'> & { readonly undo: boolean };
+export type EarlyRequest = Omit<StoredRequest, 'atMs' | 'author' | 'members'> & {
+  readonly undo: boolean;
+};
 
 /** A request whose student and date have been worked out. */
 export interface ResolvedRequest {
@@ -54,7 +65,10 @@ export function hasEarlyRequests(out: string): boolean {
 }
 
 /** Saves a request or takes one back, and describes all that now wait. Throws ClassInputError. */
-export function saveEarlyRequest(out: string, { undo, ...request }: EarlyRequest): string[] {
+export async function saveEarlyRequest(
+  out: string,
+  { undo, ...request }: EarlyRequest,
+): Promise<string[]> {
   const saved = readRequests(out);
   const requests = saved.filter((one) => getKey(one) !== getKey(request));
   if (undo && requests.length === saved.length)
@@ -67,7 +81,8 @@ export function saveEarlyRequest(out: string, { undo, ...request }: EarlyRequest
   if (!undo) {
     rejectMistypedFolder(out);
     if (request.extension !== null) validateExtension(request.extension);
-    requests.push({ ...request, atMs: Date.now(), author: getAuthorName() });
+    const members = request.extension === null ? undefined : await listMembersNow(out, request);
+    requests.push({ ...request, members, atMs: Date.now(), author: getAuthorName() });
   }
   mkdirSync(out, { recursive: true });
   writeAtomically(getPath(out), `${JSON.stringify({ format, requests }, null, 2)}\n`);
@@ -126,12 +141,17 @@ function resolveRequest(
       },
     };
   }
-  const { learner, isTeam } = resolveLearnerOrTeam(learners, (one) => one, request.learner, team);
+  const { isTeam } = resolveLearnerOrTeam(learners, (one) => one, request.learner, team);
   const extension = parseExtension(text, rules);
   return {
     async apply(course) {
-      const recipients = await findRecipients(course, learner.id, isTeam);
+      const found = await findRecipients(course, request.learner, {
+        wholeTeam: team,
+        isExtension: true,
+      });
+      const recipients = await addEarlierMembers(course, found, request.members);
       const members = await saveExtension(course, recipients, { ...fields, extension, text });
+      if (recipients.upload?.isDisputed) return describe(request);
       const others = isTeam
         ? recipients.rows.filter((row) => !members.includes(row))
         : recipients.others;
@@ -140,6 +160,39 @@ function resolveRequest(
       return describe(request, formatLearners(members) || 'the team') + exception;
     },
   };
+}
+
+/** Lists the members of the team that a request is for, as far as that's known before grading. */
+async function listMembersNow(
+  out: string,
+  { learner, team = false }: Omit<EarlyRequest, 'undo'>,
+): Promise<string[] | undefined> {
+  const roster = await readNearestRoster(out);
+  const students = listMatchingLearners(roster, (one) => one, learner);
+  const named = team || students.length === 0 ? listMembers(roster, (one) => one, learner) : [];
+  const [member] = named.length === 0 && team && students.length === 1 ? students : named;
+  return member?.group
+    ? roster.filter(({ group }) => group === member.group).map(({ id }) => id)
+    : undefined;
+}
+
+/** If the team has changed since the request, the teacher is asked who gets the extension. */
+async function addEarlierMembers(
+  { store: { data } }: OpenedClass,
+  recipients: Recipients,
+  members: readonly string[] | undefined,
+): Promise<Recipients> {
+  const { upload } = recipients;
+  const teams = RosterTeams.fromLearners(await data.learners());
+  if (!upload || !members || teams.areSame(members, upload.authors)) return recipients;
+  const id = createUploadId(upload.id, members.join());
+  const dispute = {
+    named: members,
+    clue: 'the team when you entered it',
+    decidedBy: null,
+    isDisputed: true,
+  };
+  return { ...recipients, upload: { ...upload, ...dispute, id } };
 }
 
 /** A request in the wrong folder would wait forever. Someone else's private folder doesn't count. */

@@ -4,8 +4,7 @@ import type { GradingRules } from '../assignment/grading-rules.ts';
 import { formatShownPoints, isFinal } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Adjustment, AdjustmentTable } from '../store/adjustments.ts';
-import type { Shared } from '../teams/follow-work.ts';
-import { readSharedLog } from '../teams/read-teams.ts';
+import { addressChanges } from '../store/current-changes.ts';
 
 /** A manual grade change, formatted for the teacher. */
 export interface HistoryEntry {
@@ -24,7 +23,7 @@ export interface HistoryEntry {
  */
 const typingWindowMs = 60_000;
 
-type Change = Shared<Adjustment<Exclude<AdjustmentTable, `${string}comments` | 'marks'>>>;
+type Change = Adjustment<Exclude<AdjustmentTable, `${string}comments` | 'marks'>>;
 
 /**
  * Lists manual grade changes with their author and time, oldest first. Pass students' ids as
@@ -48,9 +47,9 @@ export async function readHistory(
     .map((change) => {
       const previous = previousByTarget.get(getTargetKey(change));
       previousByTarget.set(getTargetKey(change), change);
-      const team = change.share?.status === 'left' ? 'their former team' : 'the team';
+      const isShared = 'uploadId' in change && change.uploadId;
       const description =
-        describeChange(change, previous, rules) + (change.share ? `, for ${team}` : '');
+        describeChange(change, previous, rules) + (isShared ? ', for the team' : '');
       return {
         learner: change.learner,
         exercise: 'exercise' in change ? change.exercise : null,
@@ -62,12 +61,11 @@ export async function readHistory(
 }
 
 async function readChanges({ store: { data } }: OpenedClass): Promise<Change[]> {
-  const overrides = await readSharedLog(data, 'overrides');
-  const extensions = await readSharedLog(data, 'extensions');
+  const authors = await data.facts.get('authors');
   return [
-    ...overrides.map((row) => ({ ...row, table: 'overrides' }) as const),
+    ...addressChanges(await data.adjustments.listAll(['overrides']), authors),
     ...(await data.adjustments.listAll(['decisions'])),
-    ...extensions.map((row) => ({ ...row, table: 'extensions' }) as const),
+    ...addressChanges(await data.adjustments.listAll(['extensions']), authors),
     ...(await data.adjustments.listAll(['additions', 'time_corrections'])),
   ];
 }
@@ -91,7 +89,8 @@ function getTargetKey(change: Change): string {
 
 /** Returns whether `next` is just a later draft of the same change. */
 function isSuperseded(change: Change, next: Change | undefined): boolean {
-  const comparable = (entry: Change) => JSON.stringify({ ...entry, reason: '', atMs: 0 });
+  const comparable = (entry: Change) =>
+    JSON.stringify({ ...entry, reason: '', atMs: 0, replaces: null, seen: null });
   if (!next || 'work' in change || next.atMs - change.atMs > typingWindowMs) return false;
   return comparable(change) === comparable(next);
 }

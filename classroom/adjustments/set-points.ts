@@ -1,11 +1,11 @@
 import { resolveGroup } from '../../exercises/index.ts';
+import { settleOverrides } from '../authors/settle-changes.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { type GradebookCell, listAllGroups } from '../gradebook/cell.ts';
 import { formatTarget, getWorth, rescale } from '../gradebook/overrides.ts';
 import { applyPercent, scalePoints, unscalePoints } from '../gradebook/points.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Attribution, Override } from '../store/adjustments.ts';
-import { readActiveOverrides } from '../teams/read-teams.ts';
 import { identifyUpload, type UploadId } from '../times/upload-record.ts';
 import { findLearnerCell } from './find-learner-row.ts';
 
@@ -80,7 +80,8 @@ async function findResent(
   course: OpenedClass,
   next: Omit<Override, keyof Attribution>,
 ): Promise<Override | undefined> {
-  const last = (await readActiveOverrides(course.store.data)).findLast(
+  const { active } = settleOverrides(await course.store.data.listCurrentChanges('overrides'));
+  const last = active.findLast(
     ({ learner, exercise, group }) =>
       learner === next.learner && exercise === next.exercise && group === next.group,
   );

@@ -52,7 +52,19 @@ export class Answers {
 
   readonly #restated = new Map<string, string>();
 
-  constructor(readonly bySubject: StoredAnswers = {}) {}
+  constructor(public bySubject: StoredAnswers = {}) {}
+
+  /** Whether the teacher has answered `*=ignore`. */
+  get ignoresRest(): boolean {
+    return this.#getWildcard() !== undefined;
+  }
+
+  /** Takes out a new answer that's applied elsewhere, and goes back to the `earlier` one, if any. */
+  withdraw(subject: string, earlier: Answers): void {
+    const restored = earlier.#getAll(subject);
+    const others = this.#without([subject]).bySubject;
+    this.bySubject = restored.length > 0 ? { ...others, [subject]: restored } : others;
+  }
 
   /**
    * Returns the answer for a subject, or undefined if there is none. Throws ClassInputError if it

@@ -114,3 +114,17 @@ function classifyId(text: string, learners: LearnerSet): Mention['kind'] {
   });
   return isDerivedFromName ? 'id' : 'word';
 }
+
+/** Lists the students whom a signature names beyond doubt, in its order. */
+export function listSigners(index: RosterIndex, signature: string): RosterLearner[] {
+  const certain = findMentions(index, splitWords(signature)).filter(
+    ({ isTeam, learners }) => !isTeam && learners.size === 1,
+  );
+  // A login such as `ada` is a name of its own, but not as a word of a longer one.
+  const isAlone = ({ text }: Mention): boolean =>
+    normalizeId(signature)
+      .split(/\s*(?:[,;&+]|\band\b)\s*/)
+      .includes(text);
+  const signers = certain.filter((one) => one.kind !== 'word' || isAlone(one));
+  return [...new Set(signers.flatMap(({ learners }) => [...learners]))];
+}

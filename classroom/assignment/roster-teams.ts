@@ -43,3 +43,8 @@ function unifySpellings(learners: readonly RosterLearner[]): RosterLearner[] {
   }
   return learners.map((learner) => ({ ...learner, group: names.get(learner.group)! }));
 }
+
+/** For the steps that come before any authors are known. A student counts as their own teammate. */
+export function areRosterTeammates(a: RosterLearner, b: RosterLearner): boolean {
+  return a.group ? a.group === b.group : a === b;
+}

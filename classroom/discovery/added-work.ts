@@ -1,36 +1,61 @@
 import type { Assignment } from '../assignment/assignment.ts';
-import type { AddedWork } from '../store/adjustments.ts';
-import { Teams } from '../teams/teams.ts';
+import type { AuthorLog } from '../authors/author-log.ts';
+import type { TeamContext } from '../authors/decide-authors.ts';
+import type { AddedWork, Addition } from '../store/adjustments.ts';
 import { isMarkedLate } from '../times/time-evidence.ts';
 import { isTrusted, type UploadTime } from '../times/upload-time.ts';
-import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
+import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { listUploadTimes } from './class-submissions.ts';
 import type { HistoryOptions } from './earlier-uploads.ts';
-import { findFormerTeam, listSuccessors } from './former-owners.ts';
 import { restoreUpload } from './upload-history.ts';
 
-/** Places the work from `class add` among the attempts of its student and their team, by time. */
+/** Decides the authors of the work from `class add`. */
+export function decideAdditions(
+  additions: readonly Addition[],
+  log: AuthorLog,
+  context: TeamContext,
+): void {
+  for (const addition of additions) {
+    const { learner, work } = addition;
+    const found = {
+      key: work!.source,
+      name: work!.name,
+      path: getAddedPath(addition),
+      tree: '',
+      isFolder: false,
+    };
+    // Such an upload is decided with the rest, from what's on record.
+    if (!context.teams.has(learner) && log.findUnmatched(found)) continue;
+    const team = context.teams.getTeam(learner);
+    // Without a team, it's for those with whom the student has shared work so far.
+    const shared = team
+      ? undefined
+      : log.list().findLast((one) => one.key && !one.team && one.authors.includes(learner));
+    const evidence = { senders: shared?.senders ?? [learner], team, named: [], clue: '' };
+    log.decide(found, evidence, context);
+  }
+}
+
+/** Added work is in no download, so it's filed under its student. */
+export function getAddedPath({ learner, work }: Addition): string {
+  return `${learner}/${work!.name}`;
+}
+
+/** Places the work from `class add` among the attempts of its authors, by time. */
 export function insertAddedWork(
-  learners: readonly LearnerSubmissions[],
+  { learners, authors }: Pick<ClassSubmissions, 'learners' | 'authors'>,
   assignment: Assignment,
   options: HistoryOptions,
 ): LearnerSubmissions[] {
-  const people = learners.map(({ person }) => person);
-  const added = options.history.additions.flatMap(({ learner, work }) => {
-    const attempt = toAttempt(learner, work!, options);
-    if (people.some(({ id }) => id === learner)) return { owner: learner, work: work!, attempt };
-    // The student has dropped the class, but their team keeps the work.
-    const formerTeam = findFormerTeam(
-      options.history.learners,
-      ({ relativePath }) => relativePath === attempt.relativePath,
-    );
-    const [heir] = formerTeam ? listSuccessors(formerTeam, people) : [];
-    return heir ? { owner: heir.id, work: work!, attempt: { ...attempt, formerTeam } } : [];
+  const added = options.history.additions.map((addition) => {
+    const work = addition.work!;
+    const records = authors.filter(({ key }) => key === work.source);
+    const record = records.find(({ path }) => path === getAddedPath(addition)) ?? records.at(-1)!;
+    return { record, work, attempt: toAttempt(record.id, addition, options) };
   });
-  const teams = new Teams(learners);
   return learners.map((learner) => {
     let { attempts } = learner;
-    const shared = added.filter(({ owner }) => teams.areTeammates(owner, learner.person.id));
+    const shared = added.filter(({ record }) => record.authors.includes(learner.person.id));
     for (const { work, attempt } of shared) {
       attempts = attempts.flatMap((one) => withoutAddedFiles(one, work));
       const order = listUploadTimes({ ...learner, attempts }, assignment).map((time, index) =>
@@ -56,20 +81,23 @@ function withoutAddedFiles(attempt: LoadedAttempt, work: AddedWork): LoadedAttem
 }
 
 function toAttempt(
-  learner: string,
-  { name, kind, tree, files, source, submittedMs, goalReports, recordedScores }: AddedWork,
+  id: string,
+  addition: Addition,
   { history, catalog }: HistoryOptions,
 ): LoadedAttempt {
+  const { name, kind, tree, files, source, submittedMs, goalReports, recordedScores } =
+    addition.work!;
   const place = {
     name,
     kind,
     path: `${source}/${name}`,
-    relativePath: `${learner}/${name}`,
+    relativePath: getAddedPath(addition),
     upload: '',
   };
   return restoreUpload(
     {
       ...place,
+      id,
       key: source,
       tree,
       files,

@@ -1,15 +1,17 @@
 // A roster's "group" column can mean teams, which submit together and share a grade, or sections
-// (tutorials), whose students work alone. Mistaking one for the other changes grades, so this file
-// guesses when the evidence is clear and otherwise asks the teacher. `person.team` is `by-answer`
-// once the teacher has confirmed a team.
+// (tutorials), whose students work alone. The same teams may also work alone for a week, which their
+// uploads don't show if someone is absent. So no one gets a teammate's work without `--groups`.
+
 import { groupBy } from '../../platform/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
 import { mentions } from '../assignment/vocabulary.ts';
+import { needsGroups } from '../authors/decide-authors.ts';
 import { formatNameList } from '../common/format-name-list.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import type { Question } from '../store/questions.ts';
-import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
-import { listDividedGroups } from './divided-groups.ts';
+import type { ClassSubmissions } from './class-submissions.ts';
 import { formatLearner } from './format-learner.ts';
+import { createTeamContext, noAuthorHistory } from './share-uploads.ts';
 import { thresholds } from './thresholds.ts';
 
 /**
@@ -33,78 +35,41 @@ export function areSections(learners: readonly MatchedLearner[]): boolean {
   );
 }
 
-/**
- * Asks the teacher whether the groups are teams, if members submitted different work or a student
- * would only get points through the group.
- */
+/** The question lists this many teams, which is enough to recognize another week's roster. */
+const maxShownTeams = 20;
+
+/** Asks whether the groups are teams, if a student would get a teammate's work. */
 export function askAboutGroups(
-  { learners, groups }: ClassSubmissions,
+  { learners, authors, groups }: ClassSubmissions,
   exercises: readonly string[],
 ): Question[] {
-  if (groups) return [];
-  const unconfirmed = learners.filter(({ person }) => person.group && person.team !== 'by-answer');
-  const divided = listDividedGroups(unconfirmed, exercises);
-  const members = unconfirmed.filter(({ person }) => divided.includes(person.group));
-  const ungrouped = learners.filter(({ inRoster, person }) => inRoster && !person.group);
-  const areMostUngrouped = ungrouped.length > unconfirmed.length;
-  const relying = listRelyingOnGroup(unconfirmed, areMostUngrouped).filter(
-    (learner) => !members.includes(learner),
+  const context = createTeamContext(learners, noAuthorHistory, { groups });
+  const open = authors.filter((one) => !one.decidedBy && needsGroups(one, context));
+  const senders = new Map(open.map((one) => [one.id, one.senders]));
+  const waiting = learners.filter(({ person, attempts }) =>
+    attempts.some(({ id }) => senders.get(id!)?.includes(person.id) === false),
   );
-  if (members.length + relying.length === 0) return [];
-  const names = relying.map((learner) => `${formatLearner(learner)} in "${learner.person.group}"`);
-  const sentences = [
-    "Are the roster's groups teams that share one grade?",
-    members.length > 0 &&
-      `Members of ${formatNameList(divided.map((group) => `"${group}"`))} submitted different work.`,
-    relying.length > 0 &&
-      `These students would get points only for another member's work: ${formatNameList(names)}.`,
-  ];
+  if (waiting.length === 0) return [];
+  const members = learners
+    .map(({ person }) => person)
+    .filter(({ id }) => context.unconfirmed.has(id));
+  const teams = [...groupBy(members, ({ group }) => group)].map(
+    ([team, people]) =>
+      `  ${escapeControlChars(team)}: ${formatNameList(people.map(({ name }) => name))}`,
+  );
+  const hiddenCount = teams.length - maxShownTeams;
   return [
     {
       about: 'groups',
-      learners: [...members, ...relying].map(({ person }) => person.id),
+      learners: waiting.map(({ person }) => person.id),
       exercises,
-      text: sentences.filter(Boolean).join(' '),
-      remedy:
-        'If the groups are teams, run `class grade` again with `--groups teams`. If each student works alone, as in a tutorial, use `--groups sections`. New weeks reuse your answer, unless the groups or their way of working change.',
+      text: `Are the roster's groups teams that share one grade this week? If so, these students get a teammate's work: ${formatNameList(waiting.map(formatLearner))}.`,
+      remedy: [
+        'Check that these are the groups of this week:',
+        ...teams.slice(0, maxShownTeams),
+        ...(hiddenCount > 0 ? [`  and ${hiddenCount} more`] : []),
+        'If they are teams, run `class grade` again with `--groups teams`. If each student works alone, use `--groups sections`.',
+      ].join('\n'),
     },
   ];
-}
-
-/**
- * Lists the students who only have another member's work, skipping obvious teams so that a class of
- * teams needs no answer. A small group is obviously a team if it or its column is called one, if
- * most students have no group, or if at least three small groups submitted and none did so more
- * than once, which isn't how tutorials behave. A name such as "Tutorial 2" or "Tue 10" outweighs
- * these statistics. Two groups are enough if all entries were matched by a group's name.
- *
- * An entry that names the student or the group counts as the student's own. Identical files prove
- * nothing, because they may be copies.
- */
-function listRelyingOnGroup(
-  learners: readonly LearnerSubmissions[],
-  areMostUngrouped: boolean,
-): LearnerSubmissions[] {
-  const groups = [...new Set(learners.map(({ person }) => person.group))]
-    .map((group) => learners.filter(({ person }) => person.group === group))
-    .filter((members) => members.length > 1 && members[0]!.attempts.length > 0);
-  const small = groups.filter((members) => members.length <= thresholds.maxTeamSize);
-  const groupsSubmitOnce =
-    small.length >= (learners.some(hasOwnWork) ? 3 : 2) &&
-    groups.every(
-      (members) => members.filter(hasOwnWork).length === 1 || members[0]!.submissions.length === 1,
-    );
-  const isTeam = ({ person: { group, team } }: LearnerSubmissions) =>
-    group !== '0' &&
-    (team !== undefined ||
-      mentions(group, 'team') ||
-      (!mentions(group, 'section', 'lab') && (groupsSubmitOnce || areMostUngrouped)));
-  return groups
-    .filter((members) => !(small.includes(members) && isTeam(members[0]!)))
-    .flatMap((members) => members.filter((learner) => !hasOwnWork(learner)));
-}
-
-function hasOwnWork({ attempts, ownSubmissions = [] }: LearnerSubmissions): boolean {
-  const paths = ownSubmissions.flatMap((submission) => submission.attempts.map(({ path }) => path));
-  return attempts.some(({ path }) => paths.includes(path));
 }

@@ -3,7 +3,6 @@ import { formatAnswerInstructions } from '../assignment/answers.ts';
 import { formatTeam } from '../assignment/team-names.ts';
 import { formatNameList } from '../common/format-name-list.ts';
 import type { Question } from '../store/questions.ts';
-import { Teams } from '../teams/teams.ts';
 import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { getContentKey, hasOnlyStubs, listStartedExercises } from './find-exercise-files.ts';
 import { formatAttempt, formatLearner } from './format-learner.ts';
@@ -61,11 +60,13 @@ function askAboutUpload(
   });
   if (affected.length === 0) return [];
   const { id, group } = owner.person;
+  const sharesWork = ({ attempts }: LearnerSubmissions): boolean =>
+    attempts.some((one) => one.id === owner.attempts.at(-1)!.id);
   const team = namedTeams.has(group) ? formatTeam(group) : undefined;
   return [
     {
       about: 'owner',
-      learners: new Teams(learners).get(id)?.members ?? [id],
+      learners: learners.filter(sharesWork).map(({ person }) => person.id),
       exercises: affected,
       basis: formatAttempt(unmatched).split('/'),
       text: `Is "${formatAttempt(unmatched)}" another upload from ${team ?? formatLearner(owner)}? It differs from "${owner.attempts.at(-1)!.name}".`,

@@ -4,13 +4,10 @@ import type { Answers } from '../assignment/answers.ts';
 import { formatIdentity } from '../assignment/identity.ts';
 import { meanings } from '../assignment/meanings.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import { formatTeam } from '../assignment/team-names.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import type { Submission } from '../intake/submission.ts';
-import { listMatchingLearners, listMembers, resolveLearner } from '../matching/resolve-learner.ts';
-
-/** A student, or the name of a team. */
-type Assignee = RosterLearner | string;
+import type { Assignee } from '../matching/resolve-assignee.ts';
+import { formatAssignee, resolveAssignee } from '../matching/resolve-assignee.ts';
 
 /** Returns the student or team that the teacher has assigned an entry to, if any. */
 export function findAssignee(
@@ -32,24 +29,6 @@ export function findAssignee(
     answers.restate(entry, formatAssignee(owner));
     return owner;
   });
-}
-
-/** An answer that fits exactly one student means that student, even if a team has the same name. */
-function resolveAssignee(roster: readonly RosterLearner[], answer: string): Assignee {
-  const learners = listMatchingLearners(roster, (one) => one, answer);
-  const members = listMembers(roster, (one) => one, answer);
-  if (members.length === 0 || learners.length === 1)
-    return resolveLearner(roster, (one) => one, answer);
-  const candidates = [...new Set(members.map(({ group }) => group)), ...learners];
-  if (candidates.length === 1) return candidates[0]!;
-  throw new ClassInputError(
-    `"${answer}" could mean ${candidates.map(formatAssignee).join(' or ')}.`,
-    `Answer with one of these in full, such as "${formatAssignee(candidates[0]!)}".`,
-  );
-}
-
-function formatAssignee(owner: Assignee): string {
-  return typeof owner === 'string' ? formatTeam(owner) : formatIdentity(owner);
 }
 
 /**

@@ -10,6 +10,7 @@ import type { RecordedScore } from '../intake/recorded-scores.ts';
 import type { SideFile } from '../intake/side-file.ts';
 import type { SourcedTime } from '../intake/sourced-time.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
+import type { Authorship } from '../store/authorship.ts';
 import { decideTimes } from '../times/decide-time.ts';
 import type { RosterTime, TimeEvidence } from '../times/time-evidence.ts';
 import type { LearnerHistory, UploadRecord } from '../times/upload-record.ts';
@@ -43,9 +44,9 @@ export interface UploadFiles extends Attempt {
 }
 
 /** An upload with the evidence for its time. Between runs, it's stored as an `UploadRecord`. */
-export interface LoadedAttempt
-  extends UploadFiles,
-    Pick<UploadRecord, 'unchangedSince' | 'formerTeam'> {
+export interface LoadedAttempt extends UploadFiles, Pick<UploadRecord, 'unchangedSince'> {
+  /** The id of its `Authorship`. Set once it's among a student's attempts. */
+  readonly id?: string;
   readonly evidence: TimeEvidence;
   /** The roster's time that it had in the previous run, which may no longer hold. */
   readonly previousRosterTime?: RosterTime | undefined;
@@ -61,10 +62,6 @@ export interface LoadedAttempt
 
 /** What the previous run stored about a student, and the upload that the teacher has chosen. */
 export interface KnownUploads extends LearnerHistory {
-  /** Undefined if they weren't in the class then. */
-  readonly group?: string | undefined;
-  /** Whether any of the class's rosters has listed them. */
-  readonly isListed?: boolean;
   /** The number of that upload. */
   readonly chosen?: number | null | undefined;
 }
@@ -95,7 +92,8 @@ export function hasAttempts({ attempts }: LearnerSubmissions): boolean {
 
 /** A student with no work who is named in the download alongside someone who submitted. */
 export interface Partner {
-  readonly subject: string;
+  /** The kind of file that lists them together, or empty if the submission names them. */
+  readonly source: string;
   readonly learner: string;
   /** The id of the student who submitted. */
   readonly submitter: string;
@@ -117,6 +115,8 @@ export interface ClassSubmissions {
   readonly looseFiles: readonly SideFile[];
   readonly unparsed: readonly UnparsedValue[];
   readonly partners: readonly Partner[];
+  /** The records of all uploads that the class has ever had. */
+  readonly authors: readonly Authorship[];
   /** Entries whose names aren't UTF-8. */
   readonly nonUtf8Names: readonly DecodedName[];
   /** Without a roster, everyone in the directory counts as a student of the class. */

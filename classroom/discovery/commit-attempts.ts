@@ -124,5 +124,5 @@ function insertBefore(
   const index = attempts.findIndex(
     (one) => one === repository || (others.includes(one) && getMs(one) > getMs(commit)),
   );
-  attempts.splice(index, 0, commit);
+  attempts.splice(index, 0, { ...commit, id: repository.id! });
 }

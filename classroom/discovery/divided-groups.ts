@@ -1,8 +1,6 @@
 import { groupBy } from '../../platform/index.ts';
-import type { Assignment } from '../assignment/assignment.ts';
-import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { hasStarted } from '../intake/exercise-files/match-exercise-files.ts';
-import { hasAttempts, type LearnerSubmissions, type LoadedAttempt } from './class-submissions.ts';
+import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
 /**
  * Lists the groups whose members submitted different work, which suggests tutorials rather than
@@ -26,24 +24,6 @@ export function listDividedGroups(
       hashesBySubmission.flat().every((hash) => hashes.includes(hash));
     return hashesBySubmission.length === 0 || hashesBySubmission.some(containsAll) ? [] : [group];
   });
-}
-
-/** Returns whether most of the roster's groups with any work are divided, even if they're sections. */
-export function areMostGroupsDivided(
-  learners: readonly LearnerSubmissions[],
-  roster: readonly RosterLearner[] | null,
-  { exercises }: Assignment,
-): boolean {
-  const people = new Map(roster?.map((person) => [person.id, person]));
-  const members = learners.map((one) => ({
-    ...one,
-    person: people.get(one.person.id) ?? one.person,
-  }));
-  const active = [...groupBy(members, ({ person }) => person.group)].filter(
-    ([name, group]) => name !== '' && group.length > 1 && group.some(hasAttempts),
-  );
-  const ids = exercises.map(({ exercise }) => exercise.id);
-  return listDividedGroups(members, ids).length * 2 > active.length;
 }
 
 /**

@@ -1,14 +1,19 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
+import { addToGroup } from '../../platform/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { hashTree } from '../intake/hash-tree.ts';
+import type { Authorship } from '../store/authorship.ts';
 import { addEvidence, getTimestamp } from '../times/time-evidence.ts';
 import { findUpload, identifyUpload, type UploadRecord } from '../times/upload-record.ts';
-import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
-import { findFormerTeam } from './former-owners.ts';
+import type {
+  ClassSubmissions,
+  KnownUploads,
+  LearnerSubmissions,
+  LoadedAttempt,
+} from './class-submissions.ts';
 import { compareWork } from './same-work.ts';
-import { listTeamUploads } from './team-changes.ts';
 import { getUploadKey, restoreUpload, type UploadHistory } from './upload-history.ts';
 import { copyWindowMs } from './upload-order.ts';
 
@@ -27,7 +32,7 @@ export interface HistoryOptions {
 
 /** Combines each student's current uploads with what earlier runs saw. */
 export async function mergeEarlierUploads(
-  learners: readonly LearnerSubmissions[],
+  { learners, authors }: Pick<ClassSubmissions, 'learners' | 'authors'>,
   assignment: Pick<Assignment, 'dueMs' | 'exercises'>,
   options: HistoryOptions,
 ): Promise<LearnerSubmissions[]> {
@@ -40,15 +45,12 @@ export async function mergeEarlierUploads(
   const exercises = assignment.exercises.map(({ exercise }) => exercise);
   const merged: LearnerSubmissions[] = [];
   const known = learners.map((one) => ({ ...one, history: historyById.get(one.person.id) }));
-  const leavers = history.learners.filter(
-    ({ id, isListed }) => isListed && !known.some(({ person }) => person.id === id),
-  );
+  const listAuthored = createUploadLister(history, authors);
+  const preserved = listPreserved(learners, authors);
   for (const learner of known) {
     const { id, submittedMs } = learner.person;
     const own = learner.history;
-    const earlier = listTeamUploads(learner, known).filter(
-      ({ origin }) => !origin || origin === 'kept',
-    );
+    const earlier = listAuthored(id);
     const rosterMs = submittedMs === own?.claim?.ms ? undefined : (submittedMs ?? undefined);
     const attempts = learner.attempts.map((one) => {
       // A teammate's upload of the same files says nothing about when this one came.
@@ -59,15 +61,7 @@ export async function mergeEarlierUploads(
     const hasWork = attempts.length > 0 || history.additions.some((one) => one.learner === id);
     const kept: LoadedAttempt[] = [];
     for (const one of relation === 'replacement' ? [] : earlier) {
-      // A team keeps the work of a member who drops the class, although platforms leave it out.
-      const leaver = leavers.find(({ uploads }) => uploads.some((its) => isSameUpload(its, one)));
-      if (!hasWork && !leaver) continue;
-      const hasJustLeft = leaver?.group !== undefined;
-      const isLeftBehind = hasJustLeft && !present.has(one.key + one.name);
-      const formerTeam =
-        hasJustLeft || one.formerTeam
-          ? findFormerTeam(history.learners, (its) => isSameUpload(its, one))
-          : undefined;
+      if (!hasWork && !preserved.has(one.id)) continue;
       if (one.files.length === 0 || isCurrent(one, attempts, earlier)) continue;
       // An upload that is still among the submissions has turned out to be someone else's.
       const isReplaced = relation === 'another' && !present.has(one.key + one.name);
@@ -78,14 +72,65 @@ export async function mergeEarlierUploads(
         one.origin === 'kept' ||
         isHidden ||
         isReplaced ||
-        isLeftBehind ||
+        preserved.has(one.id) ||
         (await isRepacked(one, attempts, exercises, options))
       )
-        kept.push(restoreUpload({ ...one, formerTeam, origin: 'kept' }, history.trees, catalog));
+        kept.push(restoreUpload({ ...one, origin: 'kept' }, history.trees, catalog));
     }
     merged.push({ ...learner, attempts: interleave(kept, attempts) });
   }
   return merged;
+}
+
+/** Creates a function that lists the uploads from earlier downloads that a student wrote, oldest first. */
+function createUploadLister(
+  { learners }: UploadHistory,
+  authors: readonly Authorship[],
+): (id: string) => UploadRecord[] {
+  const listDownloaded = ({ uploads }: KnownUploads) =>
+    uploads.filter(({ origin }) => !origin || origin === 'kept');
+  const own = new Map(learners.map((one) => [one.id, listDownloaded(one)]));
+  const byId = new Map([...own.values()].flat().map((one) => [one.id, one]));
+  const written = new Map<string, string[]>();
+  for (const upload of authors) {
+    for (const id of upload.authors) addToGroup(written, id, upload.id);
+  }
+  return (id) => {
+    const ids = written.get(id) ?? [];
+    const kept = (own.get(id) ?? []).filter((one) => ids.includes(one.id));
+    const gained = ids.flatMap((one) =>
+      kept.some((its) => its.id === one) ? [] : (byId.get(one) ?? []),
+    );
+    const getSeenMs = ({ evidence }: UploadRecord) => evidence.downloadedMs ?? 0;
+    return gained.length > 0
+      ? [...kept, ...gained].sort((a, b) => getSeenMs(a) - getSeenMs(b))
+      : kept;
+  };
+}
+
+/**
+ * Lists the uploads that stay with their authors although they're gone from the submissions. Either
+ * the sender has dropped the class, or has replaced the upload with one that may be another team's.
+ */
+function listPreserved(
+  learners: readonly LearnerSubmissions[],
+  authors: readonly Authorship[],
+): Set<string> {
+  const students = new Set(learners.map(({ person }) => person.id));
+  const present = new Set(learners.flatMap(({ attempts }) => attempts.map(({ id }) => id)));
+  const current = authors.filter(({ id }) => present.has(id));
+  const byPath = new Map(current.map((one) => [one.path, one]));
+  const bySender = new Map(current.map((one) => [one.senders[0], one]));
+  const isPreserved = (upload: Authorship): boolean => {
+    const [sender] = upload.senders;
+    const next = byPath.get(upload.path) ?? (sender ? bySender.get(sender) : undefined);
+    if (!next) return (sender ? upload.senders : upload.authors).some((id) => !students.has(id));
+    const isDroppedFrom = (id: string) => students.has(id) && !next.authors.includes(id);
+    return upload.authors.length > 1 && (next.isDisputed || upload.authors.some(isDroppedFrom));
+  };
+  return new Set(
+    authors.filter((one) => !present.has(one.id) && isPreserved(one)).map(({ id }) => id),
+  );
 }
 
 /** An upload may have a new name, but a teammate's known copy of it doesn't stand in for it. */
@@ -98,10 +143,6 @@ function isCurrent(
   return attempts.some(
     ({ key, name }) => key === upload.key && !copies.some((copy) => copy.name === name),
   );
-}
-
-function isSameUpload(a: UploadRecord, b: UploadRecord): boolean {
-  return a.key === b.key && a.relativePath === b.relativePath;
 }
 
 function listDownloads({ learners }: UploadHistory): number[] {

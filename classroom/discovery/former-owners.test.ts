@@ -10,7 +10,6 @@ import {
   shareUploads,
 } from '../testing/fake-teams.ts';
 import type { KnownUploads } from './class-submissions.ts';
-import { findFormerTeam, listSuccessors, matchWithFormerOwners } from './former-owners.ts';
 
 const listIds = (students: readonly RosterLearner[]): string =>
   students.map(({ id }) => id).join(' ');

@@ -1,5 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { formatNameList } from '../common/format-name-list.ts';
+import type { AttemptRule } from '../store/attempts.ts';
 import type { ClassSubmissions, LearnerSubmissions } from './class-submissions.ts';
 import { listDividedGroups } from './divided-groups.ts';
 import { describeIneffectiveExtensions } from './early-extensions.ts';
@@ -17,7 +18,7 @@ export function listNotes(discovered: ClassSubmissions, assignment: Assignment):
   return [
     ...learners.flatMap((learner) => describeWrongArchive(learner, assignment)),
     ...describeUntouchedStubs(learners, exercises),
-    ...describeDividedTeams(discovered, exercises),
+    ...describeDividedTeams(discovered, exercises, assignment.attempts),
     ...(discovered.assumesSections ? [sectionsNote] : []),
     ...describeIneffectiveExtensions(discovered, assignment),
     ...learners.flatMap(describeOlderAddition),
@@ -48,11 +49,12 @@ function describeUntouchedStubs(
 function describeDividedTeams(
   { learners, groups }: ClassSubmissions,
   exercises: readonly string[],
+  rule: AttemptRule,
 ): string[] {
   const divided = groups === 'teams' ? listDividedGroups(learners, exercises) : [];
   if (divided.length === 0) return [];
   return [
-    `Members of these teams submitted different work, so the newest file for each exercise counts for the whole team: ${formatNameList(divided)}.`,
+    `Members of these teams submitted different work, so the ${rule === 'best' ? 'best' : 'newest'} file for each exercise counts for the whole team: ${formatNameList(divided)}.`,
   ];
 }
 

@@ -18,12 +18,11 @@ export function describeOutdatedOverrides(
   const isOutdated = (work: StoredWork): boolean => {
     const override = points.get(keyOf(work));
     if (!override || work.job === null) return false;
-    const marked = [work.learner, ...(override.team?.members ?? [])];
-    return !marked.some((learner) => known.has(keyOf({ ...work, learner }) + work.job));
+    return !known.has(keyOf(work) + work.job) && !override.seen?.includes(work.job);
   };
   const outdated = after.filter(isOutdated).map(keyOf);
   if (outdated.length === 0) return [];
   return [
-    `Your manual points still count for these students, although their work, its tests or the course version has changed: ${formatNameList([...new Set(outdated)])}. To use the new result, run \`class override STUDENT EXERCISE none\`.`,
+    `These students' work, its tests or the course version has changed since you set their points: ${formatNameList([...new Set(outdated)])}. To use the new result, run \`class override STUDENT EXERCISE none\`.`,
   ];
 }

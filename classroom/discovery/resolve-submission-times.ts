@@ -28,13 +28,13 @@ export async function completeAttempts(
   options: HistoryOptions,
   getStoredTime: StoredTimeLookup = () => null,
 ): Promise<ClassSubmissions> {
-  const merged = await mergeEarlierUploads(discovered.learners, assignment, options);
+  const merged = await mergeEarlierUploads(discovered, assignment, options);
   const dated = resolveSubmissionTimes(
     { ...discovered, learners: addPreviousTimes(merged, assignment, getStoredTime) },
     assignment,
   );
   const learners: LearnerSubmissions[] = [];
-  for (const learner of insertAddedWork(dated.learners, assignment, options)) {
+  for (const learner of insertAddedWork(dated, assignment, options)) {
     const attempts = dropRedundantStubs(insertCommits(learner, assignment, options));
     const numbered = attempts.map((one, index) => ({
       ...one,

@@ -1,12 +1,12 @@
 // A roster has one time per student. This file decides which upload that time belongs to, so that
 // new work never inherits it.
 
+import { groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { isSameZone } from '../assignment/time-zone.ts';
 import type { Owner } from '../intake/downloads/label.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
-import { Teams } from '../teams/teams.ts';
 import {
   addEvidence,
   getTimestamp,
@@ -36,10 +36,10 @@ export function assignRosterTimes(
   assignment: Assignment,
   answers: Answers,
 ): LearnerSubmissions[] {
-  const teams = new Teams(learners);
-  const typed = new Map(learners.map(({ person }) => [person.id, person.submittedMs]));
-  const hasTeamTime = ({ person }: LearnerSubmissions): boolean => {
-    const times = teams.get(person.id)?.members.flatMap((id) => typed.get(id) ?? []) ?? [];
+  const byUpload = groupBy(learners, ({ attempts }) => attempts.at(-1)?.id);
+  const hasTeamTime = ({ attempts }: LearnerSubmissions): boolean => {
+    const authors = attempts.length > 0 ? byUpload.get(attempts.at(-1)!.id)! : [];
+    const times = authors.flatMap(({ person }) => person.submittedMs ?? []);
     return times.length > 1 && new Set(times).size === 1;
   };
   const assigned = learners.map((learner) =>

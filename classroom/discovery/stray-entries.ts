@@ -82,13 +82,18 @@ export function attachDocuments(learners: readonly MatchedLearner[]): MatchedLea
     const [owner, ...others] = findOwners(name, isDocumentName(name));
     const isAmbiguous =
       others.length > 0 || document.possibleMatches.some((warning) => ownerWarnings.has(warning));
-    if (isAmbiguous || !owner?.submissions.some(({ files }) => files?.length)) continue;
+    const hasCode = owner?.hasSharedWork || owner?.submissions.some(({ files }) => files?.length);
+    if (isAmbiguous || !owner || !hasCode) continue;
     submissionsByLearner.set(owner, [...submissionsByLearner.get(owner)!, ...document.submissions]);
     submissionsByLearner.delete(document);
   }
   return [...submissionsByLearner].map(([learner, attached]) => ({
     ...learner,
     submissions: attached,
+    ownSubmissions: [
+      ...(learner.ownSubmissions ?? []),
+      ...attached.slice(learner.submissions.length),
+    ],
   }));
 }
 
@@ -101,7 +106,9 @@ export function listStrayEntries(
   isNotes: (attempt: LocatedAttempt) => boolean,
 ): MatchedLearner[] {
   const ownerWarnings = listOwnerWarnings(learners);
-  const hasEveryoneSubmitted = learners.every(({ submissions }) => submissions.length > 0);
+  const hasEveryoneSubmitted = learners.every(
+    ({ submissions, hasSharedWork }) => submissions.length > 0 || hasSharedWork,
+  );
   const isStray = (submission: Submission) =>
     isUnlabeled(submission) &&
     (submission.attempts.every(isNotes) ||

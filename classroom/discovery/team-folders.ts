@@ -21,7 +21,7 @@ import { thresholds } from './thresholds.ts';
 export const teamFolderSubject = 'folders';
 
 const choices = {
-  teams: 'the students in a folder share its work, and the newest file for each exercise counts',
+  teams: 'the students in a folder share its work',
   ignore: 'each student gets points only for their own entry',
 } as const;
 
@@ -58,11 +58,11 @@ export function labelSharedWork(
 }
 
 /**
- * Shares the work in each team folder among its members, and flags the folders that the teacher
+ * Makes a team of each team folder's members, and flags the folders that the teacher
  * must be asked about. `fingerprint` identifies the work in a submission, and is empty if there is
  * none.
  */
-export function shareTeamFolders(
+export function formFolderTeams(
   learners: readonly MatchedLearner[],
   rootDir: string,
   fingerprint: (submission: Submission) => string,
@@ -152,11 +152,12 @@ function inferMeaning(
   return isSmall && teamLike.length >= peers.length / 2 ? 'unclear' : 'sections';
 }
 
-function joinTeam(learner: MatchedLearner, { name, owners }: GroupFolder): MatchedLearner {
+function joinTeam(learner: MatchedLearner, { name, owners, members }: GroupFolder): MatchedLearner {
+  const shared = owners.filter((one) => !members.includes(one));
   return {
     ...learner,
     person: { ...learner.person, group: name, team: 'by-answer' },
-    submissions: owners.flatMap(({ submissions }) => submissions),
+    submissions: [learner, ...shared].flatMap(({ submissions }) => submissions),
     matchReasons: [...learner.matchReasons, `shares the work in the team folder "${name}"`],
   };
 }

@@ -51,10 +51,8 @@ export async function loadUploadHistory(
   trees: string,
 ): Promise<UploadHistory> {
   const choices = await readChoices(data);
-  const groups = new Map((await data.learners()).map(({ id, group }) => [id, group]));
   const learners = (await data.facts.get('uploads')).map((one) => ({
     ...one,
-    group: groups.get(one.id),
     chosen: choices.get(one.id)?.value,
   }));
   const additionLog = await data.adjustments.list('additions');
@@ -92,7 +90,7 @@ async function readChoices({ adjustments }: ClassData): Promise<ReadonlyMap<stri
   return new Map(choices.map((choice) => [choice.learner, choice]));
 }
 
-/** Stores this run's uploads. */
+/** Stores this run's uploads. Store their authors first. */
 export async function saveUploadHistory(
   data: ClassData,
   learners: readonly LearnerSubmissions[],
@@ -100,13 +98,14 @@ export async function saveUploadHistory(
 ): Promise<void> {
   await followRenumbering(data, learners);
   const stored = learners.map((learner): LearnerHistory => {
-    const uploads = learner.attempts.map((one) => toRecord(one, learner));
+    const uploads = learner.attempts.map((one) => toRecord(one));
     return { version: 1, id: learner.person.id, claim: learner.claim, uploads };
   });
   // A student who was removed from the roster by mistake gets their uploads back.
   const ids = new Set(stored.map(({ id }) => id));
+  const authors = new Set((await data.facts.get('authors')).flatMap((one) => one.authors));
   const absent = earlier.learners.filter(
-    ({ id, uploads, claim }) => !ids.has(id) && (uploads.length > 0 || claim),
+    ({ id, uploads, claim }) => !ids.has(id) && (uploads.length > 0 || claim || authors.has(id)),
   );
   await data.facts.set('uploads', [...stored, ...absent]);
 }
@@ -135,27 +134,16 @@ async function followRenumbering(
   }
 }
 
-function toRecord(attempt: LoadedAttempt, learner: LearnerSubmissions): UploadRecord {
+function toRecord(attempt: LoadedAttempt): UploadRecord {
   const { tree, files } = attempt.contents;
   return {
     ...attempt,
+    id: attempt.id!,
     key: getUploadKey(attempt),
     number: attempt.number!,
-    isOwn: isOwn(attempt, learner) || undefined,
     tree,
     files: [...files],
   };
-}
-
-function isOwn(
-  attempt: LoadedAttempt,
-  { ownSubmissions = [], history }: LearnerSubmissions,
-): boolean {
-  if (attempt.origin === 'kept' || attempt.formerTeam)
-    return Boolean(
-      history?.uploads.find(({ key, name }) => key === attempt.key && name === attempt.name)?.isOwn,
-    );
-  return ownSubmissions.some(({ attempts }) => attempts.some(({ path }) => path === attempt.path));
 }
 
 /** Turns a stored upload into an attempt. Throws ClassInputError if its files were deleted. */

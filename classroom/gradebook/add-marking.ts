@@ -1,7 +1,5 @@
+import { settleOverallComments } from '../authors/settle-changes.ts';
 import type { ClassData } from '../store/class-data.ts';
-import { readSharedLog } from '../teams/read-teams.ts';
-import { settleOverallComments } from '../teams/settle-adjustments.ts';
-import type { Teams } from '../teams/teams.ts';
 import type { GradebookCell } from './cell.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 
@@ -19,12 +17,8 @@ export function needsMarking({ excused }: GradebookRow, { status }: GradebookCel
 }
 
 /** Adds the overall comments and the "marked" flags to a gradebook. Neither affects any grade. */
-export async function addMarking(
-  grades: Gradebook,
-  data: ClassData,
-  teams: Teams,
-): Promise<Gradebook> {
-  const comments = settleOverallComments(await readSharedLog(data, 'overall_comments', teams));
+export async function addMarking(grades: Gradebook, data: ClassData): Promise<Gradebook> {
+  const comments = settleOverallComments(await data.listCurrentChanges('overall_comments'));
   const marks = new Map(
     (await data.adjustments.list('marks')).map((entry) => [
       `${entry.learner}\n${entry.exercise}\n${entry.upload}`,

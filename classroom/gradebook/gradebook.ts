@@ -2,15 +2,11 @@ import { groupBy } from '../../platform/index.ts';
 import type { GradingRules } from '../assignment/grading-rules.ts';
 import { normalizeId } from '../common/normalize.ts';
 import { withExtension } from '../discovery/extensions.ts';
-import type { Decision, ManualExtension, Override } from '../store/adjustments.ts';
+import type { Decision } from '../store/adjustments.ts';
 import type { Evidence } from '../store/evidence.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import type { Question, StoredQuestion } from '../store/questions.ts';
 import type { UncertainTimes } from '../store/uncertain-times.ts';
-import { askAboutRivalExtensions, askAboutRivalPoints } from '../teams/ask-about-rivals.ts';
-import type { Shared } from '../teams/follow-work.ts';
-import { settleExtensions, settleOverrides } from '../teams/settle-adjustments.ts';
-import type { CorrectedUpload } from '../times/decide-time.ts';
 import { decideTimes } from '../times/decide-time.ts';
 import { getAttemptLateness, getDeadline } from '../times/upload-time.ts';
 import {
@@ -20,8 +16,9 @@ import {
   isDecided,
   type ShareCalculator,
 } from './cell.ts';
+import type { MarkInput, SharedUpload, WorkAuthors } from './class-marks.ts';
+import { ClassMarks, getCellKey } from './class-marks.ts';
 import type { TimedUpload } from './date-works.ts';
-import { askAboutScale, rescale } from './overrides.ts';
 import { sumPoints } from './points.ts';
 import { filterUnanswered, holdCells, isQuestionOpen } from './questions.ts';
 import { listUncertainTimes } from './time-doubts.ts';
@@ -42,6 +39,8 @@ export interface GradebookRow {
   readonly extended?: string;
   /** The teacher's overall comment, which the student sees. May have several lines. */
   readonly comment?: string;
+  /** Who wrote the work that counts. It's absent if that's simply the student's own. */
+  readonly authors?: readonly WorkAuthors[];
   /** True if a person has marked the current version of every submitted exercise. */
   readonly marked?: boolean;
   /** The greatest lateness among the attempts that count. */
@@ -69,20 +68,16 @@ export interface Gradebook {
   /** The questions that the teacher hasn't answered yet. */
   readonly questions: readonly Question[];
   readonly unsureTimes: UncertainTimes;
+  readonly sharedUploads?: readonly SharedUpload[];
 }
 
-export interface GradebookInput {
-  readonly learners: readonly StoredLearner[];
+export interface GradebookInput extends MarkInput {
   /** Each student's attempts at an exercise must be ordered oldest first. */
   readonly works: readonly StoredWork[];
   readonly jobs: readonly JobSummary[];
-  /** Overrides, decisions and extensions must be ordered oldest first. */
-  readonly overrides: readonly Shared<Override>[];
+  /** Oldest first. */
   readonly decisions?: readonly Decision[];
-  readonly extensions?: readonly Shared<ManualExtension>[];
   readonly questions?: readonly StoredQuestion[];
-  /** By student id. */
-  readonly uploads?: ReadonlyMap<string, readonly CorrectedUpload[]>;
   /** The doubts that can't be derived from `uploads`. */
   readonly unsureTimes?: UncertainTimes;
   /** By student id. */
@@ -99,14 +94,9 @@ export interface GradebookInput {
  */
 export function computeGradebook(rules: GradingRules, input: GradebookInput): Gradebook {
   const jobs = new Map(input.jobs.map((job) => [job.id, job]));
-  const works = groupBy(input.works, cellKey);
-  const points = settleOverrides(input.overrides);
-  const overrides = groupBy(
-    points.active.map((one) => rescale(one, rules)),
-    cellKey,
-  );
-  const deadlines = settleExtensions(input.extensions ?? [], input.learners, rules);
-  const extensions = new Map(deadlines.active.map((one) => [one.learner, one]));
+  const works = groupBy(input.works, getCellKey);
+  const marks = new ClassMarks(rules, input);
+  const { extensions } = marks;
   // The last decision on each topic wins.
   const decisions = new Map(
     (input.decisions ?? []).map((decision) => [`${decision.learner}\n${decision.about}`, decision]),
@@ -116,27 +106,30 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
   const uploads = new Map(
     learners.map((learner) => [learner.id, timeUploads(learner, rules, input)]),
   );
+  const allCells = learners.map((learner) =>
+    rules.exercises.map((column) =>
+      marks.applyTo(learner, column.id, (overrides) =>
+        computeCell(rules, column, {
+          learner,
+          jobs,
+          overrides,
+          evidence: input.evidence?.get(learner.id),
+          uploads: uploads.get(learner.id),
+          getShare: input.getShare ?? ((_, job) => getShareByTests(job)),
+          works: works.get(`${learner.id}\n${column.id}`) ?? [],
+          chosen: decisions.get(`${learner.id}\nattempt`)?.value ?? null,
+        }),
+      ),
+    ),
+  );
   const unanswered = [
     ...filterUnanswered(input.questions ?? [], input.decisions ?? [], uploads),
-    ...askAboutScales(points.active, input.learners, rules),
-    ...askAboutRivalPoints(points.rivals, input.learners, rules),
-    ...askAboutRivalExtensions(deadlines.rivals, input.learners, rules),
+    ...marks.listQuestions(),
   ];
-  const rows = learners.map((learner) => {
+  const rows = learners.map((learner, index) => {
     const { id } = learner;
     const evidence = input.evidence?.get(id);
-    const computed = rules.exercises.map((column) =>
-      computeCell(rules, column, {
-        learner,
-        jobs,
-        evidence,
-        uploads: uploads.get(id),
-        getShare: input.getShare ?? ((_, job) => getShareByTests(job)),
-        works: works.get(`${id}\n${column.id}`) ?? [],
-        overrides: overrides.get(`${id}\n${column.id}`) ?? [],
-        chosen: decisions.get(`${id}\nattempt`)?.value ?? null,
-      }),
-    );
+    const computed = allCells[index]!;
     const mayBeUnmatched = hasUnmatched && learner.inRoster && hasNoWork(computed);
     const cells = mayBeUnmatched
       ? computed.map((cell) => ({ ...cell, open: true }))
@@ -156,30 +149,18 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
         extendedBy: extension ? formatAuthor(extension) : evidence?.extension,
       }),
     };
+    const authors = marks.listAuthors(learner, cells);
     return {
       ...createRow(rules, withCorrectedTime(learner, uploads.get(id)!), cells, excused),
       ...manual,
       ...sources,
+      ...(authors.length > 0 && { authors }),
     };
   });
   const of = sumPoints(rules.exercises.map(({ points }) => points));
   const questions = unanswered.filter((question) => isQuestionOpen(question, rows));
   const unsureTimes = listUncertainTimes({ rows, rules, questions }, uploads, input.unsureTimes);
-  return { rules, rows, of, questions, unsureTimes };
-}
-
-/** Asks about the manual points that have outlived their scale. */
-function askAboutScales(
-  overrides: readonly Override[],
-  learners: readonly StoredLearner[],
-  rules: GradingRules,
-): Question[] {
-  const outdated = overrides.filter((one) => rescale(one, rules).points === null);
-  return learners.flatMap((learner) =>
-    outdated
-      .filter((one) => one.learner === learner.id)
-      .map((one) => askAboutScale(learner, one, rules)),
-  );
+  return { rules, rows, of, questions, unsureTimes, sharedUploads: marks.listSharedUploads() };
 }
 
 function formatAuthor({ author }: Pick<Decision, 'author'>): string {
@@ -253,8 +234,4 @@ function createRow(
     total: excused ? 0 : sumPoints(cells.map(({ points }) => points)),
     undecided: excused ? 0 : sumPoints(undecided),
   };
-}
-
-function cellKey({ learner, exercise }: StoredWork | Override): string {
-  return `${learner}\n${exercise}`;
 }

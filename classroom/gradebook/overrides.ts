@@ -54,7 +54,7 @@ export function askAboutScale(
   override: Override,
   rules: GradingRules,
 ): Question {
-  const { points, worth, team } = override;
+  const { points, worth, uploadId } = override;
   const worthNow = getWorth(override, rules)!;
   const keepShare = formatOverrideCommand(override, `${points}/${worth}`, points! > worth!);
   const keepNumber = formatOverrideCommand(override, `${points}`, points! > worthNow);
@@ -64,7 +64,7 @@ export function askAboutScale(
     exercises: [override.exercise],
     text: `How many manual points does ${formatLearnerName(learner)} get for ${formatTarget(override)}? You gave ${formatOriginalPoints(override)}, but it's now worth ${worthNow}.`,
     remedy: [
-      `Set them again, in \`class mark\` or with a command${team ? ' (add --team for the whole team)' : ''}:`,
+      `Set them again, in \`class mark\` or with a command${uploadId ? ' (add --team for the whole team)' : ''}:`,
       ...(worth! > 0 ? [`  ${keepShare}  keeps the share`] : []),
       `  ${keepNumber}  keeps the number`,
     ].join('\n'),

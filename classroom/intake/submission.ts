@@ -1,6 +1,5 @@
 import { dirname, join } from 'node:path';
 import { groupBy } from '../../platform/index.ts';
-import type { Team } from '../teams/teams.ts';
 import type { AttemptPart, LocatedAttempt } from './attempt.ts';
 import { type EntryLabel, getOwnerKey, type Owner } from './downloads/label.ts';
 import { normalizeFileName } from './exercise-files/normalize-file-name.ts';
@@ -18,14 +17,14 @@ export interface Submission {
   /** The student or the team that the teacher's answer assigns it to. */
   readonly assignedId?: string;
   readonly assignedTeam?: string;
-  /** Set if it's assigned without an answer, because it matches no one and was this team's. */
-  readonly formerTeam?: Team;
   /** True if it only has documents or notes. Set after reading. */
   readonly isDocument?: boolean;
   /** The paths of its TypeScript files. Set after reading. */
   readonly files?: readonly string[];
   /** The author names in its hand-in.txt files. Set after reading. */
   readonly signatures?: readonly string[];
+  /** Those of them that `hand-in` took over from another assignment. */
+  readonly rememberedSignatures?: readonly string[];
 }
 
 /** Groups labeled entries into submissions by owner. */

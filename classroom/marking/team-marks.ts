@@ -1,5 +1,5 @@
 // The marking page shows one student at a time, so a marker can't see what a change for the whole
-// team would overwrite. It therefore skips teammates who have a different value or file.
+// team would overwrite. Teammates who have a different value of their own therefore keep it.
 import { CommentedFiles } from '../adjustments/commented-files.ts';
 import type { FoundCell } from '../adjustments/find-learner-row.ts';
 import { listRecipients, type Recipients } from '../adjustments/recipients.ts';
@@ -21,7 +21,11 @@ export async function getTeamView(
   { rows, row, cell, questions }: FoundCell,
   files: CommentedFiles,
 ): Promise<TeamView> {
-  const { others: teammates } = await listRecipients(course, { rows, row }, false);
+  const { others: teammates } = await listRecipients(
+    course,
+    { rows, row },
+    { exercise: cell.exercise },
+  );
   const [own, ...others] = await Promise.all(
     [row, ...teammates].map((member) => readMarks(files, member, cell.exercise)),
   );
@@ -43,9 +47,14 @@ export async function listMarkRecipients(
   request: MarkRequest,
 ): Promise<Recipients> {
   const isPersonal = request.do === 'excuse' || request.do === 'attempt';
-  const recipients = await listRecipients(course, found, request.team === true && !isPersonal);
-  if (recipients.rows.length === 1 || request.do === 'extend') return recipients;
   const { exercise, job } = found.cell;
+  const wholeTeam = request.team === true && !isPersonal;
+  const recipients = await listRecipients(course, found, {
+    wholeTeam,
+    exercise,
+    isExtension: request.do === 'extend',
+  });
+  if (recipients.rows.length === 1 || request.do === 'extend') return recipients;
   const files = await CommentedFiles.read(course);
   const values = await Promise.all(
     recipients.rows.map(async (row) =>
@@ -54,7 +63,7 @@ export async function listMarkRecipients(
   );
   const rows = recipients.rows
     .filter((_, index) => values[index] === undefined || values[index] === values[0])
-    .filter((row) => request.do === 'overall' || getCell(row, exercise).job === job);
+    .filter((row) => request.do !== 'marked' || getCell(row, exercise).job === job);
   return { ...recipients, rows, others: recipients.rows.filter((row) => !rows.includes(row)) };
 }
 

@@ -1,6 +1,6 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { areRosterTeammates } from '../assignment/roster-teams.ts';
 import { couldBeSamePerson } from '../common/name-words.ts';
-import { areRosterTeammates } from '../teams/teams.ts';
 import { type Match, uncertainMatch } from './match-owner.ts';
 
 /**
@@ -14,6 +14,10 @@ export interface Statement {
   readonly match: Match | null;
   /** The words in the statement that could be a person's name. */
   readonly names: string;
+  /** The students whom a signature names. Several are evidence about the authors, not the sender. */
+  readonly signers?: readonly RosterLearner[];
+  /** True if `hand-in` took the signature over from another assignment. */
+  readonly isRemembered?: boolean;
 }
 
 /** Information from the entry's own name. */
@@ -34,6 +38,14 @@ export function applyStatement(
   entry: EntryInfo,
 ): Match | null {
   if (match?.method === 'entry' || match?.method === 'like-entry') return match;
+  const { signers = [], isRemembered } = statement;
+  if (signers.length > 1 && match?.isCertain) return match;
+  // Without another clue, the first of a team's names stands for the sender.
+  if (signers.length > 1 && !match && !isRemembered) {
+    const isListed = signers.some(({ name }) => couldBeSamePerson(entry.names, name));
+    if (isListed)
+      return { learners: [signers[0]!], isCertain: true, method: 'said', reason: statement.reason };
+  }
   if (!match)
     return statement.match && matchFromStatement(statement.match, statement.reason, entry.names);
   const stated = statement.match?.learners ?? [];

@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path';
-import { findMentions, splitWords } from '../assignment/find-mentions.ts';
+import { findMentions, listSigners, splitWords } from '../assignment/find-mentions.ts';
 import type { RosterIndex } from '../assignment/roster-index.ts';
 import type { Owner } from '../intake/downloads/label.ts';
 import { classifyFolder, isSortingFolder } from '../intake/folder-names.ts';
@@ -14,8 +14,6 @@ export interface Claim {
   readonly submission: Submission;
   readonly owner: Owner;
   readonly match: Match | null;
-  /** True if the match only holds if the group is a team, which the entry itself doesn't prove. */
-  readonly assumesTeam?: boolean;
 }
 
 /**
@@ -71,7 +69,7 @@ function isSortedAlone(submission: Submission, all: readonly Submission[]): bool
 
 /** The teacher's answer replaces all clues, but the partners in a joint submission keep it too. */
 function applyAssignment(claims: readonly Claim[], index: RosterIndex): readonly Claim[] {
-  const { assignedId, assignedTeam, formerTeam } = claims[0]?.submission ?? {};
+  const { assignedId, assignedTeam } = claims[0]?.submission ?? {};
   const learners = index.learners.filter(
     (one) => one.id === assignedId || one.group === assignedTeam,
   );
@@ -80,10 +78,10 @@ function applyAssignment(claims: readonly Claim[], index: RosterIndex): readonly
     learners,
     isCertain: true,
     method: assignedTeam ? 'group' : 'entry',
-    reason: formerTeam ? "it was their team's before" : 'your answer says so',
+    reason: 'your answer says so',
   };
   const partners = claims.length > 1 ? claims.filter((one) => one.match?.isCertain) : [];
-  return [...partners, { ...claims[0]!, match, assumesTeam: assignedTeam !== undefined }];
+  return [...partners, { ...claims[0]!, match }];
 }
 
 /** Splits an owner such as "Team 1 - Ann Lee, Ben Ott" into its members. */
@@ -108,7 +106,7 @@ function createStatementReader(
   const signatureExtractor = new ClueExtractor(index);
   const match = (text: string, extractor: ClueExtractor) =>
     matchOwner(index, { ids: [text], name: text }, [], extractor);
-  return ({ rows = [], signatures = [] }) => [
+  return ({ rows = [], signatures = [], rememberedSignatures = [] }) => [
     ...rows.map((row) => ({
       reason: `an accompanying list says "${row}"`,
       match: match(row, rowExtractor),
@@ -118,6 +116,8 @@ function createStatementReader(
       reason: `the submission says it's from "${text}"`,
       match: match(text, signatureExtractor),
       names: signatureExtractor.findNames(text),
+      signers: listSigners(index, text),
+      isRemembered: rememberedSignatures.includes(text),
     })),
   ];
 }

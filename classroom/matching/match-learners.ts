@@ -1,13 +1,13 @@
-import { groupBy } from '../../platform/index.ts';
+import { addToGroup, groupBy } from '../../platform/index.ts';
 import { findMentions, splitWords } from '../assignment/find-mentions.ts';
 import { formatLearnerName } from '../assignment/learner-name.ts';
 import { RosterIndex } from '../assignment/roster-index.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { areRosterTeammates } from '../assignment/roster-teams.ts';
 import { formatTeam } from '../assignment/team-names.ts';
 import { formatNameList } from '../common/format-name-list.ts';
 import { getOwnerId, getOwnerKey } from '../intake/downloads/label.ts';
 import type { Submission } from '../intake/submission.ts';
-import { areRosterTeammates } from '../teams/teams.ts';
 import { matchMethods } from './clue.ts';
 import type { Claim } from './list-claims.ts';
 import { findSimilarNames } from './similar-names.ts';
@@ -18,8 +18,10 @@ export interface MatchedLearner {
   readonly person: RosterLearner;
   readonly inRoster: boolean;
   readonly submissions: readonly Submission[];
-  /** The submissions that name this student or their group, rather than just another member. */
+  /** The submissions that came under this student's name, rather than a team's or a teammate's. */
   readonly ownSubmissions?: readonly Submission[];
+  /** True if a teammate has submitted something, or this student is on record as an author. */
+  readonly hasSharedWork?: boolean;
   /** A human-readable line per submission that explains how it was matched. */
   readonly matchReasons: readonly string[];
   /** Entries that might be this student's, each with the reason it's uncertain. */
@@ -33,24 +35,36 @@ export interface MatchedLearner {
 /**
  * Assigns submissions to students. Each owner named by a submission yields a claim, which is that
  * owner's match against the roster. A student gets their certain claims from the most reliable
- * match method, plus their group members' claims. A submission that could belong to either of two
+ * match method, and those that name their team. A submission that could belong to either of two
  * students goes to neither, and is listed in `possibleMatches`. Returns the roster's students in
- * order, followed by owners who aren't on it.
+ * order, followed by owners who aren't on it. A submission with `knownAuthors` needs no match.
  */
 export function matchLearners(
   submissions: readonly Submission[],
   roster: readonly RosterLearner[] | null,
   title = '',
+  knownAuthors: ReadonlyMap<Submission, readonly string[]> = new Map(),
 ): MatchedLearner[] {
   const index = new RosterIndex(roster ?? []);
   const claims = listClaimsWithTeams(index, submissions, title);
+  const certain = new Map<RosterLearner, Claim[]>();
+  for (const claim of claims.filter(({ match }) => match?.isCertain)) {
+    for (const person of claim.match!.learners) addToGroup(certain, person, claim);
+  }
   const claimsByLearner = new Map(
-    index.learners.map((person) => [person, getOwnClaims(person, claims)]),
+    index.learners.map((person) => [person, getOwnClaims(person, certain.get(person) ?? [])]),
   );
   const assigned = new Set([...claimsByLearner.values()].flat());
-  const unassigned = claims.filter((claim) => !assigned.has(claim));
+  const unassigned = claims.filter(
+    (one) => !assigned.has(one) && !knownAuthors.has(one.submission),
+  );
+  const senders = index.learners.filter((person) => claimsByLearner.get(person)!.length > 0);
+  const teamsWithWork = new Set(senders.flatMap(({ group }) => group || []));
+  const authors = new Set([...knownAuthors.values()].flat());
+  const hasSharedWork = ({ id, group }: RosterLearner) =>
+    teamsWithWork.has(group) || authors.has(id);
   const missing = index.learners.filter(
-    (person) => getGroupClaims(person, claimsByLearner).length === 0,
+    (person) => claimsByLearner.get(person)!.length === 0 && !hasSharedWork(person),
   );
   const isOnlyEntry =
     submissions.filter((one) => !one.isDocument).length === 1 && missing.length > 1;
@@ -60,21 +74,22 @@ export function matchLearners(
       describeAmbiguity(claim, missing)),
   }));
   const enrolled = index.learners.map((person): MatchedLearner => {
-    const learnerClaims = getGroupClaims(person, claimsByLearner);
-    const ownClaims = claimsByLearner.get(person)!.filter((one) => !one.assumesTeam);
+    const learnerClaims = claimsByLearner.get(person)!;
+    const ownClaims = learnerClaims.filter(({ match }) => match!.method !== 'group');
     const sharesWork = (one: RosterLearner) => areRosterTeammates(one, person);
     return {
       person,
       inRoster: true,
       submissions: [...new Set(learnerClaims.map(({ submission }) => submission))],
       ownSubmissions: ownClaims.map(({ submission }) => submission),
+      hasSharedWork: hasSharedWork(person),
       matchReasons: [
         ...new Set(
           learnerClaims.map(({ submission, match }) => `${submission.names[0]}: ${match!.reason}`),
         ),
       ],
       possibleMatches:
-        learnerClaims.length > 0
+        learnerClaims.length > 0 || hasSharedWork(person)
           ? []
           : ambiguities.filter(({ learners }) => learners.some(sharesWork)).map(({ text }) => text),
     };
@@ -83,11 +98,10 @@ export function matchLearners(
 }
 
 /**
- * Returns the claims that are certainly this student's. The most reliable match method wins, and
+ * Picks a student's claims from the certain ones that name them. The most reliable match method wins, and
  * one that's weaker than an id only counts if a single owner matches.
  */
-function getOwnClaims(person: RosterLearner, claims: readonly Claim[]): Claim[] {
-  const certain = claims.filter(({ match }) => match?.isCertain && match.learners.includes(person));
+function getOwnClaims(person: RosterLearner, certain: readonly Claim[]): Claim[] {
   const groupClaims = certain.filter(({ match }) => match!.method === 'group');
   // What the teacher has assigned adds to the student's other entries.
   const assigned = certain.filter(({ submission }) => submission.assignedId === person.id);
@@ -114,16 +128,6 @@ function areSignedById(claims: readonly Claim[], { id, logins = [id] }: RosterLe
     ({ submission: { signatures = [] } }) =>
       signatures.length === 1 &&
       signatures[0]!.split(/[\s,;()<>]+/).some((word) => logins.includes(word)),
-  );
-}
-
-function getGroupClaims(
-  person: RosterLearner,
-  claimsByLearner: ReadonlyMap<RosterLearner, Claim[]>,
-): Claim[] {
-  if (!person.group) return claimsByLearner.get(person)!;
-  return [...claimsByLearner].flatMap(([other, claims]) =>
-    areRosterTeammates(other, person) ? claims : [],
   );
 }
 
@@ -196,6 +200,7 @@ function listUnknownOwners(
       person: createUnknownLearner(id, claims.at(-1)!),
       inRoster: false,
       submissions: claims.map((claim) => claim.submission),
+      ownSubmissions: claims.map((claim) => claim.submission),
       matchReasons: [],
       namedTeams: match?.method === 'group' ? match.learners.flatMap((one) => one.group || []) : [],
       possibleMatches: claims.flatMap(({ learners, text }) => (learners.length > 0 ? text : [])),

@@ -23,6 +23,6 @@ export function listClaimsWithTeams(
     const isOtherTeam = match.learners[0]!.group !== claim.match?.learners[0]?.group;
     const isTeam = match.isCertain && match.method === 'group';
     if (claim.match?.isCertain && !(isTeam && isOtherTeam)) return claim;
-    return { ...claim, match, assumesTeam: isTeam };
+    return { ...claim, match };
   });
 }

@@ -6,15 +6,15 @@ import { hashBytes } from '../intake/hash-tree.ts';
 import { ConcurrentChangeError } from '../store/adjustment-log.ts';
 import type { Adjustment } from '../store/adjustments.ts';
 import { getAuthorName } from '../store/author.ts';
+import type { Authorship } from '../store/authorship.ts';
 import type { Fact } from '../store/fact-schemas.ts';
 import { hashRow } from '../store/hash-row.ts';
 import { saveConflicts } from '../store/open-conflicts.ts';
 import { shareStore } from '../store/open-store.ts';
 import type { Question } from '../store/questions.ts';
 import { replayAdditions } from './additions.ts';
-import { createAddresser, detach, restateTeamWinners } from './address-rows.ts';
 import { type ClassPair, pairClasses, translateRows } from './class-pair.ts';
-import { type ClassSnapshot, formatStudent } from './class-snapshot.ts';
+import { type ClassSnapshot, formatStudent, listStudents } from './class-snapshot.ts';
 import { importCommentedFiles } from './commented-jobs.ts';
 import { type Conflict, type LogMerge, listLatest, mergeLogs, type Side } from './merge-logs.ts';
 import { askAboutRenamed, listCaveats, listMissingWork, listOwnCaveats } from './merge-warnings.ts';
@@ -44,6 +44,7 @@ export interface MergeReport {
 interface Plan extends LogMerge<Entry> {
   /** The rows to append. */
   readonly rows: readonly Adjustment[];
+  readonly newUploads: readonly Authorship[];
   readonly skipped: readonly string[];
   /** My entries that still count afterwards, and that the copy doesn't have. */
   readonly unsent: readonly Entry[];
@@ -76,9 +77,8 @@ export class ClassMerge {
     const pair = await pairClasses(this.course, this.copy);
     const myRows = pair.mine.log;
     const translated = translateRows(pair);
-    const address = createAddresser(pair.mine.teams, [myRows, translated.rows]);
-    const mine = await readEntries(address(myRows), pair.mine, this.copy);
-    const theirs = await readEntries(address(translated.rows), pair.mine, this.copy);
+    const mine = await readEntries(myRows, pair.mine, this.copy);
+    const theirs = await readEntries(translated.rows, pair.mine, this.copy);
     const merge = mergeLogs(
       mine,
       theirs,
@@ -88,18 +88,22 @@ export class ClassMerge {
     );
     const attribution = { atMs: Date.now(), author: getAuthorName() };
     const settlements = [...merge.discarded.map(toRemoval), ...merge.repeated];
-    const rejected = merge.settled.flatMap((one) =>
-      one.mine.some((entry) => merge.repeated.includes(entry)) ? one.theirs : [],
-    );
-    const merged = [
-      ...merge.added.map((entry) => (rejected.includes(entry) ? detach(entry) : entry)),
+    const entries = [
+      ...merge.added,
       ...settlements.map((entry) => ({ ...entry, row: { ...entry.row, ...attribution } })),
     ];
-    const entries = [...merged, ...restateTeamWinners(merged, merge.settled, pair.mine.teams)];
     const rows = replayAdditions(myRows, entries);
     const theirIds = new Set(theirs.map(({ id }) => id));
     const unsent = listLatest([...mine, ...entries]).filter(({ id }) => !theirIds.has(id));
-    this.#plan = { ...merge, rows, unsent, skipped: translated.skipped, version: myRows.length };
+    const { newUploads = [] } = pair;
+    this.#plan = {
+      ...merge,
+      rows,
+      newUploads,
+      unsent,
+      skipped: translated.skipped,
+      version: myRows.length,
+    };
     this.#before ??= pair.mine;
     // A leftover baseline means that a run was interrupted, perhaps right after it added work.
     const needsEnrollment =
@@ -111,7 +115,7 @@ export class ClassMerge {
   /** Appends the planned rows in one transaction. `takeChanges` then lists the changed grades. */
   async apply(): Promise<void> {
     const { course, copy } = this;
-    const { rows, version, added, repeated, discarded, settled } = this.#plan;
+    const { rows, newUploads, version, added, repeated, discarded, settled } = this.#plan;
     const jobs = await importCommentedFiles(rows, course, copy);
     const baseline = await course.gradebook();
     try {
@@ -120,6 +124,7 @@ export class ClassMerge {
         if ((await data.facts.get('grades before')) === undefined)
           await data.facts.set('grades before', baseline);
         await data.raw.addJobs(jobs);
+        await data.saveAuthors(newUploads);
         await data.adjustments.appendAll(rows);
       });
     } catch (error) {
@@ -154,7 +159,7 @@ export class ClassMerge {
       warnings: await this.#listWarnings(pair),
       questions: [
         ...(await askAboutRenamed(pair)),
-        ...questions.filter(({ about }) => about === 'points' || about === 'extension'),
+        ...questions.filter(({ about }) => ['authors', 'points', 'extension'].includes(about)),
       ],
       skipped: [...skipped, ...(await listMissingWork(pair))],
     };
@@ -188,7 +193,7 @@ function getCode({ mine, theirs }: Conflict<Entry>, side: Side): string {
   return hashBytes(side + rows.join()).slice(0, codeLength);
 }
 
-/** If both sides marked a whole team, its members have the same conflict. */
+/** If both sides have ticked off a whole team as marked, its members have the same conflict. */
 function groupConflicts(conflicts: readonly Conflict<Entry>[]): Conflict<Entry>[][] {
   return [...groupBy(conflicts, (conflict) => getCode(conflict, 'mine')).values()];
 }
@@ -200,7 +205,7 @@ function summarizeConflict(
   const members = same.map(({ theirs }) => theirs[0]!);
   return {
     subject: formatSubject(pair, members[0]!, members),
-    learners: members.map(({ row }) => row.learner),
+    learners: members.flatMap(({ row }) => listStudents(pair.mine, row)),
     rows: same[0]!.theirs.map(({ row }) => hashRow(row)),
   };
 }
@@ -236,7 +241,9 @@ function formatSubject(
   entry: Entry,
   members: readonly Entry[] = [entry],
 ): string {
-  const students = members.map(({ row }) => formatStudent(mine, row.learner));
+  const students = members
+    .flatMap(({ row }) => listStudents(mine, row))
+    .map((id) => formatStudent(mine, id));
   return `${formatList(students)}, ${describeSubject(entry)}`;
 }
 

@@ -1,13 +1,14 @@
 import { isSameAssignment } from '../assignment/is-different-assignment.ts';
+import { decideAuthors, recallEvidence } from '../authors/decide-authors.ts';
+import { RosterTeams } from '../authors/roster-teams.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { getOriginalWorth } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { Adjustment } from '../store/adjustments.ts';
+import type { Adjustment, Change } from '../store/adjustments.ts';
+import type { Authorship } from '../store/authorship.ts';
+import { mapStudents } from '../store/authorship.ts';
 import type { ChoiceRow } from '../store/hash-row.ts';
 import { hashRow, isChoice } from '../store/hash-row.ts';
-import { createTranslator } from '../teams/follow-work.ts';
-import { hasHolders } from './address-rows.ts';
-import { alignChanges } from './align-changes.ts';
 import {
   type ClassSnapshot,
   formatStudent,
@@ -21,6 +22,8 @@ export interface ClassPair {
   readonly theirs: ClassSnapshot;
   /** My id for each of their students who is in my class. */
   readonly ids: ReadonlyMap<string, string>;
+  /** The records that only the copy had, for its marks. `mine` includes them. */
+  readonly newUploads?: readonly Authorship[];
 }
 
 /** Throws ClassInputError unless both folders go back to the same run of `class grade`. */
@@ -36,11 +39,41 @@ export async function pairClasses(course: OpenedClass, copy: OpenedClass): Promi
   const ids = matchStudents(mine, theirs);
   const isCopy =
     (await course.store.data.raw.getCreatedMs()) === (await copy.store.data.raw.getCreatedMs());
-  if (ids.size > 0 && isCopy) return { mine, theirs, ids };
+  if (ids.size > 0 && isCopy) {
+    const newUploads = listNewUploads({ mine, theirs, ids });
+    return {
+      mine: { ...mine, authors: [...mine.authors, ...newUploads] },
+      theirs,
+      ids,
+      newUploads,
+    };
+  }
   throw new ClassInputError(
     `That isn't a copy of ${course.out}: it holds another class or week, or was graded separately. Nothing was merged.`,
     'Pass the folder that the copy was made from as --out.',
   );
+}
+
+/** If my teams differ from theirs, it's a question who wrote an upload that only they know. */
+function listNewUploads({ mine, theirs, ids }: ClassPair): Authorship[] {
+  const getId = (id: string): string => ids.get(id) ?? `${id} (only in the copy)`;
+  const needed = new Set(theirs.log.map((row: Change) => row.uploadId));
+  for (const { id } of mine.authors) needed.delete(id);
+  const listLearners = ({ rows }: ClassSnapshot) =>
+    [...rows.values()].map(({ learner }) => learner);
+  const teams = RosterTeams.fromLearners(listLearners(mine));
+  const theirTeams = RosterTeams.fromLearners(
+    listLearners(theirs).map((one) => ({ ...one, id: getId(one.id) })),
+  );
+  const context = {
+    teams,
+    regrouped: teams.listRegrouped(theirTeams),
+    unconfirmed: new Set<string>(),
+  };
+  return theirs.authors
+    .filter(({ id }) => needed.has(id))
+    .map((one) => mapStudents(one, getId))
+    .map((one) => decideAuthors(one, recallEvidence(one, teams), context));
 }
 
 /** Gives their rows my student ids and attempt numbers, and explains the new ones that have none. */
@@ -51,17 +84,14 @@ export function translateRows(pair: ClassPair): {
   const { mine, theirs, ids } = pair;
   const known = new Set(mine.log.map(hashRow));
   const lastChoices = new Map(theirs.log.filter(isChoice).map((row) => [row.learner, row]));
-  const getId = (id: string): string => ids.get(id) ?? `${id} (only in the copy)`;
   const skipped = new Set<string>();
-  const translate = createTranslator(theirs.teams, mine.teams, getId);
-  const rows = theirs.log.map(translate).flatMap((row): Adjustment[] => {
+  const rows = theirs.log.flatMap((row): Adjustment[] => {
     const skip = (reason: string) => {
       if (!known.has(hashRow(row))) skipped.add(`${formatStudent(theirs, row.learner)}: ${reason}`);
       return [];
     };
-    const learner = getId(row.learner);
-    if (!ids.has(row.learner) && !hasHolders(row, mine.teams))
-      return skip("this student isn't in both classes");
+    const learner = row.learner && ids.get(row.learner);
+    if (learner === undefined) return skip("this student isn't in both classes");
     if (row.table === 'overrides')
       return [{ ...row, learner, worth: getOriginalWorth(row, theirs.course.rules()) }];
     if (!isChoice(row)) return [{ ...row, learner }];
@@ -70,7 +100,7 @@ export function translateRows(pair: ClassPair): {
       return skip("the chosen attempt is an upload that you don't have");
     return [{ ...row, learner, value: translateAttempt(pair, row) ?? row.value }];
   });
-  return { rows: alignChanges(rows, mine.log), skipped: [...skipped] };
+  return { rows, skipped: [...skipped] };
 }
 
 function translateAttempt(

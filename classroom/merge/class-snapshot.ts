@@ -7,10 +7,9 @@ import type { OpenedClass } from '../opened-class.ts';
 import { type RosterHistory, readRosterHistory } from '../people/roster-history.ts';
 import { readStoredPeople } from '../reading/roster-change.ts';
 import { adjustmentTables } from '../store/adjustment-log.ts';
-import type { Adjustment, AdjustmentTable } from '../store/adjustments.ts';
+import type { Adjustment, Change } from '../store/adjustments.ts';
+import type { Authorship } from '../store/authorship.ts';
 import { readCorrectedUploads } from '../store/corrections.ts';
-import { readTeamLogs, readTeams } from '../teams/read-teams.ts';
-import type { Teams } from '../teams/teams.ts';
 import type { CorrectedUpload } from '../times/decide-time.ts';
 
 /** The students and their work on one side of a merge. The maps are keyed by student id. */
@@ -20,7 +19,7 @@ export interface ClassSnapshot {
   readonly uploads: ReadonlyMap<string, readonly CorrectedUpload[]>;
   readonly owners: ReadonlyMap<string, Owner>;
   readonly history: RosterHistory;
-  readonly teams: Teams;
+  readonly authors: readonly Authorship[];
   /** Every adjustment, oldest first within its table. */
   readonly log: readonly Adjustment[];
 }
@@ -30,20 +29,10 @@ export async function readSnapshot(course: OpenedClass): Promise<ClassSnapshot> 
   const { previous } = await readStoredPeople(store.data);
   // This restores the files of added work, which comments may refer to.
   await loadUploadHistory(store, join(out, 'submissions'));
-  const teams = await readTeams(store.data);
-  const teamLogs: Partial<Record<AdjustmentTable, readonly object[]>> = await readTeamLogs(
-    store.data,
-    teams,
-  );
-  const log: Adjustment[] = [];
-  for (const table of adjustmentTables) {
-    const rows = teamLogs[table] ?? (await store.data.adjustments.list(table));
-    log.push(...rows.map((row) => ({ ...row, table }) as Adjustment));
-  }
   return {
     course,
-    teams,
-    log,
+    authors: await store.data.facts.get('authors'),
+    log: await store.data.adjustments.listAll(adjustmentTables),
     rows: new Map((await course.gradebook()).rows.map((row) => [row.learner.id, row])),
     uploads: await readCorrectedUploads(store.data),
     owners: previous,
@@ -57,6 +46,12 @@ export function findCell(
   exercise: string,
 ): GradebookCell | undefined {
   return rows.get(id)?.cells.find((cell) => cell.exercise === exercise);
+}
+
+/** Lists the students in the class whom a row is for. */
+export function listStudents({ authors, rows }: ClassSnapshot, row: Change): string[] {
+  if (!row.uploadId) return [row.learner];
+  return authors.find(({ id }) => id === row.uploadId)?.authors.filter((id) => rows.has(id)) ?? [];
 }
 
 export function formatStudent({ owners }: ClassSnapshot, id: string): string {

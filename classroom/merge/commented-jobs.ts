@@ -6,14 +6,16 @@ import { packTree, unpackTree } from '../intake/pack-tree.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Adjustment } from '../store/adjustments.ts';
 import type { NewJob } from '../store/job-queue.ts';
-import { type ClassSnapshot, findCell } from './class-snapshot.ts';
+import { type ClassSnapshot, findCell, listStudents } from './class-snapshot.ts';
 
 /** Returns the line that either side's comment is on in my file that counts, if it's still there. */
 export async function placeComment(
-  { learner, exercise, job, line }: Adjustment<'comments'>,
+  row: Adjustment<'comments'>,
   mine: ClassSnapshot,
   copy: OpenedClass,
 ): Promise<number | null> {
+  const { exercise, job, line } = row;
+  const [learner = ''] = listStudents(mine, row);
   const current = findCell(mine, learner, exercise)?.job;
   if (current === job) return line;
   const source = (await mine.course.store.data.raw.getJob(job)) ? mine.course : copy;

@@ -1,11 +1,11 @@
 import { formatAnswerInstructions } from '../assignment/answers.ts';
 import { getSubject } from '../people/roster-history.ts';
 import { describeDoubt, listChoices } from '../people/wording.ts';
-import type { Adjustment, TeamAttribution } from '../store/adjustments.ts';
+import type { Adjustment } from '../store/adjustments.ts';
 import { isChoice } from '../store/hash-row.ts';
 import type { Question } from '../store/questions.ts';
 import type { ClassPair } from './class-pair.ts';
-import { type ClassSnapshot, findCell, formatStudent } from './class-snapshot.ts';
+import { type ClassSnapshot, findCell, formatStudent, listStudents } from './class-snapshot.ts';
 import { placeComment } from './commented-jobs.ts';
 import type { Entry } from './read-entries.ts';
 
@@ -15,25 +15,25 @@ import type { Entry } from './read-entries.ts';
  */
 export async function listCaveats(pair: ClassPair, { row, value }: Entry): Promise<string[]> {
   const { mine, theirs, ids } = pair;
-  // A team's adjustment is about its work, which the student may not have had in their class.
-  const { team, entries = [] }: TeamAttribution = row;
-  const holders = team ? entries.flatMap((entry) => theirs.teams.listHolders(entry)) : [];
-  const sameId = [...ids].find(([, id]) => id === row.learner)?.[0] ?? '';
-  const theirId = holders.includes(sameId) ? sameId : (holders[0] ?? sameId);
-  const my = mine.rows.get(row.learner);
+  const [myId = ''] = listStudents(mine, row);
+  // The authors of an upload may be other students in their class.
+  const [theirId = ''] = row.learner
+    ? ([...ids].find(([, id]) => id === myId) ?? [])
+    : listStudents(theirs, row);
+  const my = mine.rows.get(myId);
   const their = theirs.rows.get(theirId);
   if (value === null || !my || !their) return [];
   const isExcused = my.excused && !their.excused;
   if (isExcused && (row.table === 'overrides' || row.table === 'additions'))
     return ['this has no effect while the student is excused'];
   if (row.table === 'overrides' || row.table === 'comments')
-    return listCellCaveats(pair, row, theirId);
+    return listCellCaveats(pair, row, myId, theirId);
   if (row.table === 'additions')
     return isRetimed(mine, row.learner, row) && !isRetimed(theirs, theirId, row)
       ? ['the time that was set with `class attempt` counts instead of this one']
       : [];
   const isAboutAllWork = isChoice(row) || row.table === 'overall_comments';
-  return isAboutAllWork && hasExtraUploads(mine, row.learner, theirs, theirId)
+  return isAboutAllWork && hasExtraUploads(mine, myId, theirs, theirId)
     ? ["there's an upload that its author hadn't seen"]
     : [];
 }
@@ -41,9 +41,10 @@ export async function listCaveats(pair: ClassPair, { row, value }: Entry): Promi
 async function listCellCaveats(
   { mine, theirs }: ClassPair,
   row: Adjustment<'overrides' | 'comments'>,
+  myId: string,
   theirId: string,
 ): Promise<string[]> {
-  const my = findCell(mine, row.learner, row.exercise);
+  const my = findCell(mine, myId, row.exercise);
   const their = findCell(theirs, theirId, row.exercise);
   if (!my) return ['the exercise no longer counts'];
   const isComment = row.table === 'comments';

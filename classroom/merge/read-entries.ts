@@ -1,7 +1,7 @@
 import type { GradingRules } from '../assignment/grading-rules.ts';
 import { isFinal, rescale } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import type { Adjustment } from '../store/adjustments.ts';
+import type { Adjustment, Change } from '../store/adjustments.ts';
 import { getLocation } from '../store/corrections.ts';
 import { hashRow, isChoice } from '../store/hash-row.ts';
 import { findUpload } from '../times/upload-record.ts';
@@ -65,18 +65,20 @@ function getSubject(
   { row, takenBack, line }: Omit<Entry, keyof LogEntry>,
   mine: ClassSnapshot,
 ): unknown[] {
+  const { learner, uploadId }: Change = row;
+  const target = [learner, uploadId];
   switch (row.table) {
     case 'overrides':
-      return [row.learner, row.exercise, row.group];
+      return [target, row.exercise, row.group];
     case 'decisions':
       return [row.learner, row.about];
     case 'comments':
-      return [row.learner, row.exercise, line ?? [row.job, row.line]];
+      return [target, row.exercise, line ?? [row.job, row.line]];
     case 'marks':
       return [row.learner, row.exercise, row.upload];
     case 'overall_comments':
     case 'extensions':
-      return [row.learner];
+      return [target];
     case 'additions':
       return [row.learner, (takenBack ?? row).work!.source];
     case 'time_corrections': {

@@ -13,6 +13,7 @@ import { listPenalties } from '../gradebook/penalties.ts';
 import { roundPoints } from '../gradebook/points.ts';
 import type { ReportedGoals } from '../gradebook/reported-goals.ts';
 import type { Copies } from '../similarity/copies.ts';
+import { renderAuthorTable } from './author-table.ts';
 import { describeLatePenalties } from './feedback.ts';
 import { renderGoalTable } from './goal-table.ts';
 import { renderLearnerLink } from './learner-link.ts';
@@ -43,15 +44,16 @@ export function renderClassPage(data: ClassPageData): string {
   const { gradebook, exercises, generatedAtMs, copies = [], stopped = [], links } = data;
   const { title, count } = gradebook.rules;
   const goalTable = data.goals ? renderGoalTable(gradebook, data.goals, links) : null;
+  const authorTable = renderAuthorTable(gradebook);
   const body = markup`<h1>${title}</h1>
 <p class="quiet">${formatDates(gradebook.rules, generatedAtMs)}</p>
 ${renderSummary(gradebook)}
-<nav class="quiet"><a href="#penalties">Penalties</a> · <a href="#learners">Students</a> · ${goalTable && markup`<a href="#goals">Goals</a> · `}${copies.length > 0 && markup`<a href="#copies">Identical files</a> · `}<a href="#points">Points</a> · <a href="#exercises">Exercises</a> · <a href="#tests">Tests</a></nav>
+<nav class="quiet"><a href="#penalties">Penalties</a> · <a href="#learners">Students</a> · ${authorTable && markup`<a href="#authors">Authors</a> · `}${goalTable && markup`<a href="#goals">Goals</a> · `}${copies.length > 0 && markup`<a href="#copies">Identical files</a> · `}<a href="#points">Points</a> · <a href="#exercises">Exercises</a> · <a href="#tests">Tests</a></nav>
 ${renderNeedsAttention(data)}
 ${renderPenaltyTables(listPenalties(gradebook, stopped), links)}
 <h2 id="learners">Students</h2>
 ${count !== 'tests' && markup`<p>${words.count[count]}</p>`}${renderLearnerTable(data)}
-${goalTable}${renderCopies(data)}
+${authorTable}${goalTable}${renderCopies(data)}
 <h2 id="points">Points</h2>
 ${renderHistogram(gradebook)}
 <h2 id="exercises">Exercises</h2>

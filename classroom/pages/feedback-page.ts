@@ -12,6 +12,7 @@ import { type Markup, markup } from '../../text/index.ts';
 import type { PlacedComment } from '../adjustments/place-comments.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import {
+  describeAuthors,
   type ExerciseFeedback,
   type Feedback,
   formatExerciseScore,
@@ -33,7 +34,7 @@ export function renderFeedbackPage(feedback: Feedback): string {
   const body = markup`<h1>${learner.name}</h1>
 <p class="quiet">${title}</p>
 ${total && markup`<p><b>${total}</b></p>`}
-${listGeneralNotes(row).map((note) => markup`<p class="warn">${note}</p>`)}
+${describeAuthors(row).map((text) => markup`<p>${text}</p>`)}${listGeneralNotes(row).map((note) => markup`<p class="warn">${note}</p>`)}
 ${row.comment ? markup`<h2>${words.overallComment}</h2><p class="overall">${row.comment}</p>` : false}
 ${learner.problem !== null && markup`<pre>${learner.problem}</pre>`}
 ${learner.remarks.length > 0 && markup`<p>${words.leftOut}</p><pre>${learner.remarks.join('\n')}</pre>`}

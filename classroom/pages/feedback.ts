@@ -1,6 +1,7 @@
 // Decides what a student's feedback says, for both its Markdown and HTML forms. `row` is the
 // student's gradebook row, a `cell` is their grade for one exercise, and a `record` holds that
 // exercise's test results. `of` is the maximum points, and `words` has the sentences.
+
 import type { ExerciseMetadata } from '../../exercises/index.ts';
 import type { GradedExercise, ReportedExercise, ResultRecord } from '../../grader/index.ts';
 import {
@@ -11,6 +12,7 @@ import {
   formatExerciseMarkdown,
   getGroupRows,
 } from '../../grader/index.ts';
+import { formatList } from '../../text/words.ts';
 import type { PlacedComment } from '../adjustments/place-comments.ts';
 import { type GradebookCell, isDecided, takesPenalty } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
@@ -45,7 +47,7 @@ export function formatFeedbackMarkdown(feedback: Feedback): string {
   const blocks = [
     `# ${escapeMarkdown(`${title}: ${learner.name}`)}`,
     total && `**${total}**`,
-    ...listGeneralNotes(row).map(escapeMarkdown),
+    ...[...describeAuthors(row), ...listGeneralNotes(row)].map(escapeMarkdown),
     row.comment ? `${words.comments}:\n\n${formatBlockQuote(row.comment)}` : '',
     learner.problem ? formatCodeBlock(learner.problem) : '',
     learner.remarks.length > 0
@@ -65,6 +67,17 @@ export function formatTotalPoints({ row, of }: Pick<Feedback, 'row' | 'of'>): st
   if (excused || (undecided > 0 && undecided === of)) return '';
   if (undecided === 0) return words.total(total, of);
   return words.totalSoFar(total, roundPoints(of - undecided), undecided);
+}
+
+/** Says who wrote a team's work, so that a student who is missing or misplaced can speak up. */
+export function describeAuthors({ authors = [], cells }: GradebookRow): string[] {
+  const submittedCount = cells.filter(({ attempt }) => attempt !== null).length;
+  return authors.map(({ names, exercises }) =>
+    words.authors(
+      formatList(names),
+      exercises.length < submittedCount ? formatList(exercises) : '',
+    ),
+  );
 }
 
 /** Returns notes about a student's submission as a whole. */

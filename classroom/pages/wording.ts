@@ -37,6 +37,8 @@ export const words = {
   totalSoFar: (points: number, of: number, undecided: number) =>
     `${points} of ${of} points so far. Another ${undecided} points are still pending.`,
   excused: "You're excused from this assignment and won't get a grade for it.",
+  authors: (names: string, exercises: string): string =>
+    `${exercises ? `The work on ${exercises}` : 'This work'} is by ${names}.`,
   excusedShort: 'excused',
   isChosen: (attempt: number, reason: string) =>
     `Attempt ${attempt} was chosen manually${reason ? `: ${reason}` : '.'}`,

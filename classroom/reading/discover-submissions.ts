@@ -1,29 +1,21 @@
-import { dirname } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
-import { parseLateMark } from '../assignment/vocabulary.ts';
-import { applyLateMark } from '../discovery/apply-late-mark.ts';
 import { areSections } from '../discovery/ask-about-groups.ts';
 import { findAssignee, findAssignment } from '../discovery/assigned-entries.ts';
-import type {
-  ClassSubmissions,
-  GroupMeaning,
-  KnownUploads,
-  LearnerSubmissions,
-  LoadedAttempt,
-} from '../discovery/class-submissions.ts';
-import { matchWithFormerOwners } from '../discovery/former-owners.ts';
+import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { type AttemptUploads, readUploads } from '../discovery/read-uploads.ts';
-import { dropRedundantStubs } from '../discovery/split-uploads.ts';
+import type { AuthorHistory, AuthorOptions } from '../discovery/share-uploads.ts';
+import { listKnownAuthors, noAuthorHistory, shareUploads } from '../discovery/share-uploads.ts';
+import { hasWork } from '../discovery/sort-attempts.ts';
 import {
   attachDocuments,
   isIgnored,
   isTeacherFile,
   listStrayEntries,
 } from '../discovery/stray-entries.ts';
-import { labelSharedWork, shareTeamFolders } from '../discovery/team-folders.ts';
+import { formFolderTeams, labelSharedWork } from '../discovery/team-folders.ts';
 import type { LocatedAttempt } from '../intake/attempt.ts';
 import type { EntryLabel } from '../intake/downloads/label.ts';
 import { countOwners, labelEntries } from '../intake/downloads/label-entries.ts';
@@ -35,23 +27,20 @@ import { readSideFiles } from '../intake/readers/read-side-files.ts';
 import { groupSubmissions, type Submission } from '../intake/submission.ts';
 import { createNameClues } from '../matching/find-learner.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
-import { isMarkedLate } from '../times/time-evidence.ts';
+import { matchLearners } from '../matching/match-learners.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
+import { findPartners } from '../unparsed/partners.ts';
 
-export interface DiscoveryOptions {
+export interface DiscoveryOptions extends AuthorOptions {
   /** The submissions directory, which has a file or folder (an "entry") for each submission. */
   readonly dir: string;
   /** Paths in it to exclude, such as the roster and the output directory. */
   readonly excludedPaths?: readonly string[];
   readonly roster: readonly RosterLearner[] | null;
-  /**
-   * The teacher's answer about the roster's groups. Until there is one, they're treated as teams.
-   */
-  readonly groups?: GroupMeaning | undefined;
   /** The teacher's answers to earlier questions. */
   readonly answers?: Answers;
-  /** The uploads of the last run, under this roster's ids. */
-  readonly knownUploads?: readonly KnownUploads[];
+  /** Returns the authors on record. Those who aren't on the roster are only found among `learners`. */
+  readonly readAuthorHistory?: (learners: readonly LearnerSubmissions[]) => AuthorHistory;
   /** Every exercise in the course, because students often submit their whole workspace. */
   readonly catalog: readonly Exercise[];
   /** The directory where submitted files are stored, by content hash. */
@@ -65,9 +54,9 @@ export interface DiscoveryOptions {
  *    and reads their files.
  * 3. Matches the submissions to the roster, ignoring its groups if they're sections rather than
  *    teams.
- * 4. Drops stray entries such as handouts, shares team folders among their members, and sorts each
- *    student's attempts.
- * 5. Applies the teacher's answers to earlier questions.
+ * 4. Drops stray entries such as handouts, and makes teams of team folders.
+ * 5. Gives each upload to its authors, and sorts each student's attempts.
+ * 6. Applies the teacher's answers to earlier questions.
  */
 export async function discoverSubmissions(
   options: DiscoveryOptions,
@@ -101,13 +90,22 @@ export async function discoverSubmissions(
       ...submission,
       ...findAssignment(submission.names, roster, answers),
       signatures: [...new Set(allContents.flatMap(({ signatures }) => [...signatures]))],
+      rememberedSignatures: allContents.flatMap(({ rememberedSignatures }) => [
+        ...rememberedSignatures,
+      ]),
       files: allContents.flatMap(({ files }) => [...files.keys()]),
       isDocument: submission.attempts.every((attempt) => uploadsByAttempt.get(attempt)!.isDocument),
     });
   }
-  const assignmentWords = [assignment.title, ...exercises].join(' ');
+  const title = [assignment.title, ...exercises].join(' ');
+  const { readAuthorHistory = () => noAuthorHistory } = options;
+  const read = {
+    submissions: allSubmissions,
+    getUploads: (one: LocatedAttempt) => uploadsByAttempt.get(one)!,
+  };
+  const known = listKnownAuthors(read, readAuthorHistory([]).uploads, roster ?? []);
   const match = (people: readonly RosterLearner[] | null): MatchedLearner[] =>
-    matchWithFormerOwners(allSubmissions, people, assignmentWords, options.knownUploads);
+    matchLearners(allSubmissions, people, title, known);
   const groupedMatches = match(roster);
   const assumesSections = !groups && areSections(groupedMatches);
   const matchedLearners = attachDocuments(
@@ -116,22 +114,13 @@ export async function discoverSubmissions(
   const strays = roster
     ? listStrayEntries(matchedLearners, (attempt) => uploadsByAttempt.get(attempt)!.isNotes)
     : [];
-  const learners = shareTeamFolders(
+  const learners = formFolderTeams(
     matchedLearners.filter((learner) => !strays.includes(learner)),
     dir,
     ({ attempts }) =>
       attempts.map((attempt) => fingerprint(uploadsByAttempt.get(attempt)!, exercises)).join(''),
     { answers, groups: options.roster?.some(({ group }) => group) ? undefined : groups },
-  ).map((learner): LearnerSubmissions => {
-    const uploads = listAttempts(learner).map((attempt) => uploadsByAttempt.get(attempt)!);
-    const sorted = sortAttempts(uploads, learner).map((attempt) => ({
-      ...applyLateMark(attempt, learner),
-      formerTeam: learner.submissions.find((one) => one.names.includes(attempt.name))?.formerTeam,
-    }));
-    // An untouched starter, such as a teammate's, must not replace the work in another entry.
-    const attempts = learner.submissions.length > 1 ? dropRedundantStubs(sorted) : sorted;
-    return { ...learner, attempts, sideFiles: uploads.flatMap(({ sideFiles }) => sideFiles) };
-  });
+  );
   const strayNames = new Set(
     strays.flatMap((learner) => learner.submissions.flatMap(({ names }) => names)),
   );
@@ -141,11 +130,26 @@ export async function discoverSubmissions(
     ...ignored,
     ...entries.map(({ path }) => path),
   ]);
+  const looseFiles = await readSideFiles(dir, '', used);
+  const download = { ...read, learners, title, answers, recognized: new Set(known.keys()) };
+  const history = readAuthorHistory(
+    learners.map((one) => {
+      const attempts = listAttempts(one).map((attempt) => read.getUploads(attempt).combined);
+      return { ...one, attempts, sideFiles: [] };
+    }),
+  );
+  // Partners are those who would have no work, so it takes a first pass to find them.
+  const first = shareUploads(download, history, { ...options, authorAnswers: [] });
+  const partners = answers.ignoresRest
+    ? []
+    : findPartners({ ...first, looseFiles }, assignment, options.trees);
+  const isFinal = partners.length === 0 && !options.authorAnswers?.length;
   return applyAnswers(
     {
-      learners,
+      ...(isFinal ? first : shareUploads(download, history, options, partners)),
       skipped: [...skipped, ...strayNames],
-      looseFiles: await readSideFiles(dir, '', used),
+      looseFiles,
+      partners,
       nonUtf8Names: entries.filter(({ encoding }) => encoding),
       hasRoster: roster !== null,
       groups,
@@ -153,7 +157,6 @@ export async function discoverSubmissions(
       answers,
     },
     assignment,
-    options.trees,
   );
 }
 
@@ -212,11 +215,6 @@ function listAttempts({ submissions }: MatchedLearner): LocatedAttempt[] {
   return submissions.flatMap(({ attempts }) => attempts);
 }
 
-function hasWork({ combined: { contents }, isNotes, isDocument }: AttemptUploads): boolean {
-  const isUnreadable = contents.problem !== null && !isNotes && !isDocument;
-  return contents.files.size > 0 || contents.skippedFiles.length > 0 || isUnreadable;
-}
-
 /**
  * Returns a key that is equal for attempts with the same exercise files, and empty for an attempt
  * without work.
@@ -225,51 +223,4 @@ function fingerprint(attempt: AttemptUploads, exercises: readonly string[]): str
   const { matches, path } = attempt.combined;
   const hashes = exercises.map((id) => matches.hashes.get(id));
   return hasWork(attempt) ? hashes.join('') || path : '';
-}
-
-/** Detects an empty folder, which platforms create for students who submit nothing. */
-function isEmpty({ contents }: LoadedAttempt): boolean {
-  const { files, skippedFiles, ungradable, notes, branches, problem } = contents;
-  const counts = [skippedFiles, ungradable, notes, branches].map((list) => list.length);
-  return problem === null && files.size === 0 && counts.every((count) => count === 0);
-}
-
-/**
- * Members' entries come in the order of their names, which must not decide a grade. Where no time
- * says which is older, the other clues do, and as a last resort the content.
- */
-function sortTeamAttempts(
-  attempts: readonly AttemptUploads[],
-  learner: MatchedLearner,
-): AttemptUploads[] {
-  const isLate = (attempt: LoadedAttempt): number =>
-    Number(isMarkedLate(applyLateMark(attempt, learner).evidence) === true);
-  return attempts.toSorted(
-    ({ combined: a }, { combined: b }) =>
-      (a.serial ?? 0) - (b.serial ?? 0) ||
-      isLate(a) - isLate(b) ||
-      (a.evidence.packedMs ?? 0) - (b.evidence.packedMs ?? 0) ||
-      a.contents.tree.localeCompare(b.contents.tree, 'en'),
-  );
-}
-
-/**
- * Lists the attempts, oldest first. Those without work, such as a teammate's note, are dropped if
- * another one has work.
- */
-function sortAttempts(
-  unsorted: readonly AttemptUploads[],
-  learner: MatchedLearner,
-): LoadedAttempt[] {
-  const isTeamwork = learner.person.group !== '' && learner.submissions.length > 1;
-  const attempts = isTeamwork ? sortTeamAttempts(unsorted, learner) : unsorted;
-  const withWork = attempts.filter(hasWork);
-  const rest = attempts.filter(({ combined }) => !isEmpty(combined)).slice(-1);
-  // A copy in "Late" has the same times as the original, which must stay on time.
-  const isLate = ({ combined }: AttemptUploads) =>
-    parseLateMark(dirname(combined.relativePath)) === true;
-  return (withWork.length > 0 ? withWork : rest)
-    .toSorted((a, b) => (a.combined.evidence.found?.ms ?? 0) - (b.combined.evidence.found?.ms ?? 0))
-    .sort((a, b) => Number(isLate(a)) - Number(isLate(b)))
-    .flatMap(({ uploads }) => uploads);
 }

@@ -21,7 +21,6 @@ import type { Question } from '../store/questions.ts';
 import { askAboutTimeZones } from '../unparsed/ask-about-time-zones.ts';
 import { askAboutUngradedFiles } from '../unparsed/ask-about-ungraded-files.ts';
 import { askAboutValues } from '../unparsed/ask-about-values.ts';
-import { askAboutPartners } from '../unparsed/partners.ts';
 
 /**
  * Lists the questions for the teacher, covering every case where a grade would depend on a guess.
@@ -50,7 +49,6 @@ export function listQuestions(discovered: ClassSubmissions, assignment: Assignme
     ...others.flatMap((learner) => askAboutTimes(learner, assignment)),
     ...others.flatMap((learner) => askAboutMissingUpload(learner, assignment)),
     ...askAboutTimeZones(discovered, assignment),
-    ...askAboutPartners(discovered, exercises),
     ...askAboutUngradedFiles(discovered, exercises),
   ];
 }

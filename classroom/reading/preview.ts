@@ -1,11 +1,11 @@
 import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { type AssignmentTimeZones, formatDateTime } from '../assignment/format-date-time.ts';
-import type { LearnerSubmissions, LoadedAttempt, Partner } from '../discovery/class-submissions.ts';
+import { askAboutAuthors } from '../authors/ask-about-authors.ts';
+import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
 import { listUploadTimes } from '../discovery/class-submissions.ts';
 import { findExerciseFiles } from '../discovery/find-exercise-files.ts';
 import { formatAttempt, formatLearner } from '../discovery/format-learner.ts';
-import type { TeamLogs } from '../teams/read-teams.ts';
 import type { UploadTime } from '../times/upload-time.ts';
 import type { Findings } from './findings.ts';
 import { type ReadClassOptions, readClass, type StoredClass } from './read-class.ts';
@@ -16,8 +16,6 @@ export interface Preview extends Findings {
   readonly learners: readonly string[];
   readonly skipped: readonly string[];
   readonly submitted: readonly LearnerSubmissions[];
-  readonly partners: readonly Partner[];
-  readonly logs: TeamLogs;
 }
 
 /** Reads the submissions directory as a grading run would, but doesn't store or grade anything. */
@@ -28,17 +26,24 @@ export async function previewClass(
   const trees = createTempFolder('course-preview-');
   try {
     const { assignment } = options;
-    const { submitted, findings, logs } = await readClass({ ...options, trees }, stored);
+    const { submitted, findings } = await readClass({ ...options, trees }, stored);
     const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
+    const { authors, learners } = submitted;
+    const aboutAuthors = askAboutAuthors({
+      uploads: authors,
+      learners: learners.map(({ person, inRoster }) => ({ ...person, inRoster })),
+      attempted: new Set(learners.flatMap(({ attempts }) => attempts.map(({ id }) => id!))),
+      changes: new Map(),
+      exercises,
+    });
     return {
       ...findings,
+      questions: [...aboutAuthors, ...findings.questions],
       learners: submitted.learners.map((learner) =>
         describeLearner(learner, exercises, assignment),
       ),
       skipped: submitted.skipped,
       submitted: submitted.learners,
-      partners: submitted.partners,
-      logs,
     };
   } finally {
     removeTempFolder(trees);

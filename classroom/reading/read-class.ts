@@ -1,21 +1,34 @@
+import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import type { GradingRules } from '../assignment/grading-rules.ts';
 import type { Owner } from '../assignment/identity.ts';
-import type { ClassSubmissions, KnownUploads } from '../discovery/class-submissions.ts';
+import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
+import { RosterTeams } from '../authors/roster-teams.ts';
+import { settleExtensions } from '../authors/settle-changes.ts';
+import type {
+  ClassSubmissions,
+  GroupMeaning,
+  KnownUploads,
+  LearnerSubmissions,
+} from '../discovery/class-submissions.ts';
 import type { DownloadRelation } from '../discovery/earlier-uploads.ts';
 import { applyManualExtensions } from '../discovery/extensions.ts';
 import { completeAttempts, type StoredTimeLookup } from '../discovery/resolve-submission-times.ts';
+import type { AuthorHistory } from '../discovery/share-uploads.ts';
+import { noAuthorHistory } from '../discovery/share-uploads.ts';
+import { teamFolderSubject } from '../discovery/team-folders.ts';
 import {
   listActiveAdditions,
   loadUploadHistory,
   type UploadHistory,
 } from '../discovery/upload-history.ts';
-import { type TeamAttribution, teamTables } from '../store/adjustments.ts';
+import type { Adjustment } from '../store/adjustments.ts';
+import type { Authorship } from '../store/authorship.ts';
+import { mapStudents } from '../store/authorship.ts';
 import type { ClassStore } from '../store/class-store.ts';
+import { listCurrentChanges } from '../store/current-changes.ts';
+import type { StoredLearner } from '../store/parse-rows.ts';
 import type { Question } from '../store/questions.ts';
-import { createTranslator, shareWithTeams } from '../teams/follow-work.ts';
-import { readTeamLogs, readTeams, type TeamLogs } from '../teams/read-teams.ts';
-import { settleExtensions } from '../teams/settle-adjustments.ts';
-import { Teams } from '../teams/teams.ts';
 import { type DiscoveryOptions, discoverSubmissions } from './discover-submissions.ts';
 import { type Findings, listFindings } from './findings.ts';
 import { RosterChange, readStoredPeople, type StoredPeople } from './roster-change.ts';
@@ -24,19 +37,27 @@ import { RosterChange, readStoredPeople, type StoredPeople } from './roster-chan
 export interface StoredClass {
   readonly people: StoredPeople;
   readonly uploads: UploadHistory;
-  readonly teams: Teams;
-  readonly logs: TeamLogs;
+  readonly learners: readonly StoredLearner[];
+  readonly authors: readonly Authorship[];
+  readonly extensions: readonly Adjustment<'extensions'>[];
   readonly questions: readonly Question[];
+  readonly groups: GroupMeaning | undefined;
+  readonly answers: Answers;
+  /** Null until the class has been graded. */
+  readonly rules: GradingRules | null;
 }
 
 export async function loadStoredClass(store: ClassStore, trees: string): Promise<StoredClass> {
-  const teams = await readTeams(store.data);
   return {
     people: await readStoredPeople(store.data),
     uploads: await loadUploadHistory(store, trees),
-    teams,
-    logs: await readTeamLogs(store.data, teams),
+    learners: await store.data.learners(),
+    authors: await store.data.facts.get('authors'),
+    extensions: await store.data.adjustments.listAll(['extensions']),
     questions: (await store.data.facts.get('questions')) ?? [],
+    groups: await store.data.facts.get('groups'),
+    answers: new Answers((await store.data.facts.get('set-up'))?.answers),
+    rules: await store.data.facts.get('rules'),
   };
 }
 
@@ -51,8 +72,6 @@ interface ReadClassResult {
   readonly change: RosterChange;
   /** The stored uploads, under this run's ids. */
   readonly history: UploadHistory;
-  /** The stored adjustments, as they apply to this run's teams. */
-  readonly logs: TeamLogs;
 }
 
 /** Reads the submissions and combines them with what the class has stored. Stores nothing. */
@@ -66,8 +85,11 @@ export async function readClass(
   const change = new RosterChange(stored?.people, options.roster, options.answers);
   const roster = change.history.addFormer(options.roster);
   const uploads = stored?.uploads ?? { learners: [], additionLog: [], trees };
-  const knownUploads = reassignUploads(uploads, change).learners;
-  const discovered = await discover({ ...options, roster, knownUploads }, assignment);
+  const readAuthorHistory = (learners: readonly LearnerSubmissions[]): AuthorHistory => {
+    change.setLearners(learners);
+    return stored ? followAuthors(stored, change, options) : noAuthorHistory;
+  };
+  const discovered = await discover({ ...options, roster, readAuthorHistory }, assignment);
   change.setLearners(discovered.learners);
   // Only now can the students who aren't on the roster be followed too.
   const history = reassignUploads(uploads, change);
@@ -77,9 +99,13 @@ export async function readClass(
     { ...options, history },
     getStoredTime,
   );
-  const logs = shareLogs(stored, change, new Teams(submitted.learners));
+  const log = change.follow('extensions', stored?.extensions ?? []);
   const people = submitted.learners.map(({ person }) => person);
-  const { active } = settleExtensions(logs.extensions, people, assignment);
+  const { active } = settleExtensions(
+    listCurrentChanges(log, submitted.authors),
+    people,
+    assignment,
+  );
   const extensions = new Map(active.map((one) => [one.learner, one]));
   const asked = (options.relation === 'replacement' ? [] : stored?.questions)?.map((question) => ({
     ...question,
@@ -90,18 +116,41 @@ export async function readClass(
     assignment.exercises.map(({ exercise }) => exercise.id),
     listOwnersOfUnusedWork(history, submitted),
   );
-  return { submitted, findings, change, history, logs };
+  return { submitted, findings, change, history };
 }
 
-function shareLogs(stored: StoredClass | undefined, change: RosterChange, teams: Teams): TeamLogs {
-  const translate = createTranslator(stored?.teams ?? teams, teams, (id) =>
-    change.getCurrentId(id),
-  );
-  const logs = teamTables.map((table) => {
-    const log = change.follow<TeamAttribution>(table, stored?.logs[table] ?? []);
-    return [table, shareWithTeams(log.map(translate), teams)];
+/** Gives the authors on record this run's student ids. */
+function followAuthors(
+  stored: StoredClass,
+  change: RosterChange,
+  options: ReadClassOptions,
+): AuthorHistory {
+  const ids = new Map(stored.uploads.learners.map((one) => [one.id, change.followUploads(one).id]));
+  const getId = (id: string): string => ids.get(id) ?? change.getCurrentId(id);
+  const isAnotherWeek =
+    stored.rules !== null && isDifferentAssignment(stored.rules, options.assignment);
+  const hasNewMeaning = describeTeamSettings(stored) !== describeTeamSettings(options);
+  const uploads = stored.authors.map((upload) => {
+    const startsOver =
+      isAnotherWeek || (hasNewMeaning && upload.decidedBy === 'evidence' && !upload.isDisputed);
+    return mapStudents(startsOver ? { ...upload, decidedBy: null } : upload, getId);
   });
-  return Object.fromEntries(logs);
+  return {
+    uploads,
+    teams: RosterTeams.fromLearners(stored.learners.map((one) => ({ ...one, id: getId(one.id) }))),
+    additions: listActiveAdditions(change.follow('additions', stored.uploads.additionLog)),
+  };
+}
+
+/** These say which groups, columns and folders are teams, so changing them is an answer about authors. */
+function describeTeamSettings({
+  groups,
+  answers,
+}: Pick<ReadClassOptions, 'groups' | 'answers'>): string {
+  const given = (answers?.list() ?? []).filter(
+    ([subject, answer]) => subject === teamFolderSubject || /^(?:team|partner)\b/.test(answer),
+  );
+  return JSON.stringify([groups, given.sort()]);
 }
 
 function listOwnersOfUnusedWork(history: UploadHistory, { learners }: ClassSubmissions): Owner[] {

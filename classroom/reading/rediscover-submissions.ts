@@ -1,13 +1,17 @@
 import { existsSync } from 'node:fs';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import { AuthorLog } from '../authors/author-log.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
+import { decideAdditions, getAddedPath } from '../discovery/added-work.ts';
 import type {
   ClassSubmissions,
   LearnerSubmissions,
   LoadedAttempt,
 } from '../discovery/class-submissions.ts';
+import { createTeamContext } from '../discovery/share-uploads.ts';
 import { getUploadKey, restoreUpload, type UploadHistory } from '../discovery/upload-history.ts';
+import type { Authorship } from '../store/authorship.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import type { UploadRecord } from '../times/upload-record.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
@@ -34,14 +38,35 @@ export async function rediscoverSubmissions(
       ? withoutNewCommits(current, uploads, hidden)
       : restoreLearner(stored, uploads, options);
   });
-  if (found) return { ...found, learners };
-  const { roster, groups, answers = new Answers(), trees } = options;
-  const noFiles = { skipped: [], looseFiles: [], nonUtf8Names: [] };
+  const authors = decideAddedWork(learners, found?.authors ?? [], options);
+  if (found) return { ...found, learners, authors };
+  const { roster, groups, answers = new Answers() } = options;
+  const noFiles = {
+    skipped: [],
+    looseFiles: [],
+    partners: [],
+    nonUtf8Names: [],
+    assumesSections: false,
+  };
   return applyAnswers(
-    { ...noFiles, learners, hasRoster: roster !== null, groups, assumesSections: false, answers },
+    { ...noFiles, learners, authors, hasRoster: roster !== null, groups, answers },
     assignment,
-    trees,
   );
+}
+
+/** Returns the authors on record, and those of new work. Whatever else was `found` must wait. */
+function decideAddedWork(
+  learners: readonly LearnerSubmissions[],
+  found: readonly Authorship[],
+  options: DiscoveryOptions,
+): Authorship[] {
+  const history = options.readAuthorHistory!(learners);
+  const unrecorded = new Set(learners.flatMap(({ attempts }) => attempts.map(({ id }) => id)));
+  for (const { id } of history.uploads) unrecorded.delete(id);
+  const uploads = [...history.uploads, ...found.filter(({ id }) => unrecorded.has(id))];
+  const log = new AuthorLog(uploads, new Set(history.additions.map(getAddedPath)));
+  decideAdditions(history.additions, log, createTeamContext(learners, history, options));
+  return log.list();
 }
 
 /** Lists the uploads that `class add` took its work from. It hides them, so they may have no record. */

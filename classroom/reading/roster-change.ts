@@ -80,12 +80,7 @@ export class RosterChange {
   /** Gives a student's stored uploads this run's id. */
   followUploads(uploads: KnownUploads): KnownUploads {
     const owner = uploads.owner ?? this.#getPrevious(uploads.id);
-    const isListed = this.history.find(owner.roster, owner.id) !== undefined;
-    const records = uploads.uploads.map(({ formerTeam: team, ...record }) => {
-      const members = team?.members.map((id) => this.getCurrentId(id));
-      return team ? { ...record, formerTeam: { ...team, members: members! } } : record;
-    });
-    return { ...uploads, uploads: records, owner, isListed, id: this.#getId(owner) };
+    return { ...uploads, owner, id: this.#getId(owner) };
   }
 
   /** Takes all rows of an adjustment table, oldest first, and gives them this run's student ids. */
@@ -111,6 +106,7 @@ export class RosterChange {
     const adjusted = new Set<Identity>();
     for (const [table, ids] of this.#stored.adjustedIds) {
       for (const [index, owner] of this.#listOwners(table, ids).entries()) {
+        if (owner.id === '') continue;
         const id = this.#find(owner);
         const row = this.history.find(owner.roster, owner.id);
         if (row) adjusted.add(row);
@@ -243,9 +239,10 @@ export class RosterChange {
     );
   }
 
-  /** Someone who left keeps their id, unless another student now has it. */
+  /** Someone who left keeps their id, unless another student now has it. A team's change has none. */
   #getId(owner: Owner): string {
     const { id, roster } = owner;
+    if (id === '') return id;
     const isTaken = () =>
       (this.history.find(roster, id) && this.history.find(-1, id)) ||
       this.#learners.some(({ person }) => person.id === id);

@@ -6,7 +6,6 @@ import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import { openFileStore } from '../store/file-store.ts';
 import { fakeRules } from '../testing/fake-rows.ts';
 import { createFakeSetup, formatRosterCsv } from '../testing/fake-setup.ts';
-import { type CarriedGroups, carryOverGroups } from './carry-over-groups.ts';
 import type { RunRequest } from './run-request.ts';
 
 interface Week {

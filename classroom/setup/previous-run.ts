@@ -1,6 +1,5 @@
 import { resolve } from 'node:path';
 import type { GradingRules } from '../assignment/grading-rules.ts';
-import type { GroupMeaning } from '../discovery/class-submissions.ts';
 import { loadStoredClass, type StoredClass } from '../reading/read-class.ts';
 import { hasClass, openStoreToRead, type StoreOptions } from '../store/open-store.ts';
 import { type GradedInputs, readGradedInputs } from './graded-inputs.ts';
@@ -11,7 +10,6 @@ export interface PreviousRun extends StoredClass {
   readonly inputs: GradedInputs | null;
   readonly rules: GradingRules;
   readonly hasRoster: boolean;
-  readonly groups: GroupMeaning | undefined;
 }
 
 /**
@@ -29,10 +27,9 @@ export async function loadPreviousRun(
     if (rules === null) return null;
     return {
       inputs: await readGradedInputs(data, out),
-      rules,
       hasRoster: (await data.learners()).some(({ inRoster }) => inRoster),
-      groups: await data.facts.get('groups'),
       ...(await loadStoredClass(store, resolve(out, 'submissions'))),
+      rules,
     };
   } finally {
     await store.close();

@@ -33,12 +33,6 @@ const choices = {
 const runAgain = 'No grades were changed. Run the command again with your answer.';
 const passOwnSubmissions = "A plain folder isn't copied, so pass this week's submissions again.";
 
-/** A reason to think that the roster now describes another week. */
-export interface RosterDoubt {
-  readonly text: string;
-  readonly isAboutTeams: boolean;
-}
-
 /**
  * Returns the inputs to grade with, and any doubt about the roster. If the download now seems to be
  * another week's, it throws a ClassInputError that asks the teacher, unless the request has the answer.
@@ -47,7 +41,7 @@ export async function resolveReusedFiles(
   graded: GradedInputs,
   request: RunRequest,
   catalog: readonly Exercise[],
-): Promise<{ readonly inputs: GradedInputs; readonly doubt?: RosterDoubt | undefined }> {
+): Promise<{ readonly inputs: GradedInputs; readonly doubt?: string | undefined }> {
   const inputs = { ...graded, setup: await applyAnswers(graded.setup, request) };
   if (request.preview || request.dryRun) return { inputs };
   // `class grade` asks about that first, and offers `assignment=saved` too.
@@ -55,17 +49,17 @@ export async function resolveReusedFiles(
   const doubt = await findRosterDoubt(inputs, request);
   const download = formatQuestion('download', await describeReusedDownload(inputs, request));
   if (download.length === 0) return { inputs, doubt };
-  const questions = [...formatQuestion('roster', doubt?.text), ...download];
+  const questions = [...formatQuestion('roster', doubt), ...download];
   throw new ClassInputError(questions.join('\n'), runAgain);
 }
 
-/** Returns the one question about the roster. `moves` says what its teams would change. */
+/** Returns the one question about the roster. `moves` says how its teams differ. */
 export function askAboutRoster(
-  doubt: RosterDoubt | undefined,
+  doubt: string | undefined,
   moves: readonly string[],
 ): ClassInputError {
   const teams = ["The roster's teams differ from this week's saved teams:", ...moves].join('\n  ');
-  const text = [doubt?.text, moves.length > 0 && teams, 'Which roster applies to this week?']
+  const text = [doubt, moves.length > 0 && teams, 'Which roster applies to this week?']
     .filter(Boolean)
     .join('\n');
   return new ClassInputError(formatQuestion('roster', text).join('\n'), runAgain);
@@ -196,7 +190,7 @@ function wouldReplaceAssignment(
 async function findRosterDoubt(
   inputs: GradedInputs,
   request: RunRequest,
-): Promise<RosterDoubt | undefined> {
+): Promise<string | undefined> {
   const { roster: saved, assignment } = inputs.setup;
   if (!saved || getAnswer(request, 'roster') || !isStillUsed(saved.path, request.roster)) return;
   const { path, bytes, change } = readSavedFile(saved, 'roster');
@@ -210,10 +204,7 @@ async function findRosterDoubt(
   const week = edits.find((edit) => edit.week)?.week;
   const hasMovedOn = edits.length > 0 && (saved.declined || assignment?.declined);
   if (!week && !hasMovedOn) return;
-  return {
-    text: `${describeOwner(path, week)} What changed: ${formatNameList(edits.map(({ text }) => text))}.`,
-    isAboutTeams: edits.every(({ field }) => field === 'group'),
-  };
+  return `${describeOwner(path, week)} What changed: ${formatNameList(edits.map(({ text }) => text))}.`;
 }
 
 async function describeReusedDownload(

@@ -1,17 +1,16 @@
 import { describe, expect, it } from 'vitest';
+import type { TeamChange } from '../adjustments/save-change.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { toIdentity } from '../assignment/identity.ts';
 import { parseRoster } from '../assignment/roster.ts';
 import type { Preview } from '../reading/preview.ts';
 import { teamTables } from '../store/adjustments.ts';
-import { readSharedLog } from '../teams/read-teams.ts';
 import { FakeClass, rulesWithDeadline } from '../testing/fake-class.ts';
 import { fakeRules } from '../testing/fake-rows.ts';
 import { createFakeSetup, formatRosterCsv } from '../testing/fake-setup.ts';
 import { parseTeams } from '../testing/fake-teams.ts';
 import type { PreviousRun } from './previous-run.ts';
-import { describeMoves, findTeamChange, type TeamChange } from './saved-teams.ts';
 
 const saved = 'Red: ada ben, Blue: cy, dee eve';
 

@@ -2,12 +2,12 @@ import { isDeepStrictEqual } from 'node:util';
 import { courseVersion } from '../../grader/index.ts';
 import { addToGroup } from '../../platform/index.ts';
 import { formatIdentity } from '../assignment/identity.ts';
+import { createCoauthorCheck } from '../authors/coauthors.ts';
 import { tolerate } from '../common/file-errors.ts';
 import { formatNameList } from '../common/format-name-list.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
-import { readTeams } from '../teams/read-teams.ts';
 import { createFingerprinter, type Fingerprint, getSolutionFingerprints } from './fingerprint.ts';
 
 /** Students whose files for an exercise have identical tokens. */
@@ -30,7 +30,7 @@ const cacheKey = `${courseVersion} 2`;
 /** Finds graded files that match a course solution or the file of a student outside the team. */
 export async function findCopies(course: OpenedClass, grades: Gradebook): Promise<Copies[]> {
   const fingerprints = await updateFingerprints(course);
-  const teams = await readTeams(course.store.data);
+  const areCoauthors = createCoauthorCheck(await course.store.data.facts.get('authors'));
   return grades.rules.exercises.flatMap(({ id: exercise }) => {
     const sets = new Map<string, StoredLearner[]>();
     for (const [learner, job] of listJobs(grades, exercise)) {
@@ -46,7 +46,7 @@ export async function findCopies(course: OpenedClass, grades: Gradebook): Promis
         isSolution: solutions.has(fingerprint),
       }))
       .filter(
-        ({ learners, isSolution }) => isSolution || teams.count(learners.map(({ id }) => id)) > 1,
+        ({ learners, isSolution }) => isSolution || !areCoauthors(learners.map(({ id }) => id)),
       );
   });
 }

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { publicFiles, secretFiles } from '../../exercises/index.ts';
 import { addToGroup } from '../../platform/index.ts';
 import { isSameCode } from '../../text/index.ts';
+import { createCoauthorCheck } from '../authors/coauthors.ts';
 import { fileExists } from '../common/file-errors.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import { isUnchangedStub } from '../intake/exercise-files/stubs.ts';
 import type { OpenedClass } from '../opened-class.ts';
-import { readTeams } from '../teams/read-teams.ts';
 import type { CompareFiles, Comparison } from './comparison.ts';
 import { listJobs } from './copies.ts';
 
@@ -56,7 +56,7 @@ export async function findSimilarities(
   const references: SharedFile[] = [];
   const pairs: SimilarPair[] = [];
   const grades = await course.gradebook();
-  const teams = await readTeams(course.store.data);
+  const areCoauthors = createCoauthorCheck(await course.store.data.facts.get('authors'));
   for (const { id } of course.rules().exercises) {
     const { stub, reference } = readProvidedFiles(course, id);
     const all = await listDistinctFiles(course, grades, id);
@@ -69,7 +69,7 @@ export async function findSimilarities(
       (each) => !isUnchangedStub(each.text, course.exercise(id)) && !copies.includes(each),
     );
     for (const { learners } of candidates) {
-      if (teams.count(learners) > 1) equal.push({ exercise: id, learners });
+      if (!areCoauthors(learners)) equal.push({ exercise: id, learners });
     }
     pairs.push(...(await comparePairs(id, candidates, compare, `${stub}\n${reference}`)));
   }

@@ -1,13 +1,11 @@
 import { groupBy } from '../../platform/index.ts';
-import type { UploadId } from '../times/upload-record.ts';
-import { parseAdjustmentRow, toAdjustmentRow, toTeamColumns } from './adjustment-rows.ts';
+import { parseAdjustmentRow, toAdjustmentRow } from './adjustment-rows.ts';
 import type {
   Adjustment,
   AdjustmentsByTable,
   AdjustmentTable,
   Attribution,
   Override,
-  TeamAttribution,
   TeamTable,
 } from './adjustments.ts';
 import { getAuthorName } from './author.ts';
@@ -102,15 +100,17 @@ export class AdjustmentLog {
     return adjustments as never;
   }
 
-  /** Like `list`, but without the drafts of overall comments, which the marking page autosaves. */
-  async listRecent<Table extends TeamTable>(table: Table): Promise<AdjustmentsByTable[Table][]> {
-    if (table !== 'overall_comments') return this.list(table);
-    const latest = `select max(rowid) from ${table} group by learner, members, entries`;
-    const sql = `select * from ${table} where rowid in (${latest}) order by rowid`;
-    return (await this.database.all(sql)).map((row) => parseAdjustmentRow(table, row)) as never;
+  /** Like `listAll`, but without the drafts of overall comments, which the marking page autosaves. */
+  async listRecent<Table extends TeamTable>(table: Table): Promise<Adjustment<Table>[]> {
+    if (table !== 'overall_comments') return this.listAll([table]);
+    const latest = `select max(rowid) from ${table} group by learner, upload_id`;
+    const rows = await this.database.all(
+      `select * from ${table} where rowid in (${latest}) order by rowid`,
+    );
+    return rows.map((row) => ({ ...parseAdjustmentRow(table, row), table })) as never;
   }
 
-  /** Returns the student id of every adjustment, by table and oldest first. */
+  /** Returns the student id of every adjustment, by table and oldest first. A team's is empty. */
   async listLearners(): Promise<Map<string, string[]>> {
     const ids = new Map<string, string[]>();
     for (const table of adjustmentTables) {
@@ -129,30 +129,6 @@ export class AdjustmentLog {
     for (const row of await this.database.all(sql)) {
       const worth = getWorth(parseAdjustmentRow('overrides', row) as never);
       await this.database.run('update overrides set worth = ? where rowid = ?', worth, row.rowid);
-    }
-  }
-
-  /** Fills in the `upload` that older releases didn't record. Call it before new uploads arrive. */
-  async recordUploads(getUpload: (learner: string) => UploadId | undefined): Promise<void> {
-    const sql = 'select distinct learner from overrides where upload is null';
-    for (const { learner } of await this.database.all(sql)) {
-      const upload = getUpload(learner as string);
-      const update = 'update overrides set upload = ? where learner = ? and upload is null';
-      if (upload) await this.database.run(update, JSON.stringify(upload), learner);
-    }
-  }
-
-  /** Replaces the teams and entries in a table, in the order of `list`. */
-  async updateTeams(table: TeamTable, adjustments: readonly TeamAttribution[]): Promise<void> {
-    const rows = await this.database.all(
-      `select rowid, team, members, entries from ${table} order by rowid`,
-    );
-    const sql = `update ${table} set team = ?, members = ?, entries = ? where rowid = ?`;
-    for (const [index, adjustment] of adjustments.entries()) {
-      const { rowid, ...stored } = rows[index]!;
-      const { team, members, entries } = toTeamColumns(adjustment);
-      if (team !== stored.team || members !== stored.members || entries !== stored.entries)
-        await this.database.run(sql, team, members, entries, rowid);
     }
   }
 

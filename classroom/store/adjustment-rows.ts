@@ -8,7 +8,6 @@ import {
   AddedWorkSchema,
   type Adjustment,
   type AdjustmentTable,
-  type TeamAttribution,
   teamTables,
 } from './adjustments.ts';
 import type { Row } from './database.ts';
@@ -19,29 +18,37 @@ import type { Row } from './database.ts';
  */
 const wholeBeforeLateness = '';
 
+/** The tables still have these, because a migration only adds columns. */
+const retiredColumns = ['team', 'members', 'entries'];
+
 const strings = listOf(v.string());
 
 export function toAdjustmentRow(adjustment: Adjustment): Row {
   const { table: _table, atMs, author = null, ...columns } = toColumns(adjustment);
-  const row = { ...columns, at_ms: atMs, author };
-  const isTeamTable = teamTables.some((table) => table === adjustment.table);
-  return isTeamTable ? { ...row, ...toTeamColumns(adjustment) } : row;
+  if (!teamTables.some((table) => table === adjustment.table))
+    return { ...columns, at_ms: atMs, author };
+  const { uploadId = null, replaces, ...fields } = columns;
+  const replaced = toJson(replaces);
+  return { ...fields, at_ms: atMs, author, upload_id: uploadId, replaces: replaced };
 }
 
-export function toTeamColumns({ team, entries }: TeamAttribution): Row {
-  return {
-    team: team?.name ?? null,
-    members: team ? JSON.stringify(team.members) : null,
-    entries: entries ? JSON.stringify(entries) : null,
-  };
+function toJson(value: unknown): string | null {
+  return value ? JSON.stringify(value) : null;
 }
 
 function toColumns(adjustment: Adjustment): Row {
   switch (adjustment.table) {
     case 'overrides': {
-      const { group, beforeLateness, worth = null, percent = null, upload, ...rest } = adjustment;
+      const { group, beforeLateness, worth = null, percent = null, ...rest } = adjustment;
       const part = group ?? (beforeLateness ? wholeBeforeLateness : null);
-      return { ...rest, part, worth, percent, upload: upload ? JSON.stringify(upload) : null };
+      return {
+        ...rest,
+        part,
+        worth,
+        percent,
+        upload: toJson(rest.upload),
+        seen: toJson(rest.seen),
+      };
     }
     case 'marks':
       return { ...adjustment, marked: Number(adjustment.marked) };
@@ -65,13 +72,15 @@ function toColumns(adjustment: Adjustment): Row {
 
 /** Returns the fields of the adjustment in a row. Throws ClassInputError if its JSON is invalid. */
 export function parseAdjustmentRow(table: AdjustmentTable, stored: Row): Row {
-  const { rowid: _rowid, at_ms: atMs, team: name, members, entries, ...columns } = stored;
+  const { rowid: _rowid, at_ms: atMs, upload_id: uploadId, replaces, ...columns } = stored;
   const row: Row = { ...columns, atMs };
-  if (members) row.team = { name, members: parseStored(strings, members, 'teams') };
-  if (entries) row.entries = parseStored(strings, entries, 'teams');
+  for (const column of retiredColumns) delete row[column];
+  if (uploadId) row.uploadId = uploadId;
+  if (replaces) row.replaces = parseStored(strings, replaces, table);
   switch (table) {
     case 'overrides': {
-      const { part, upload, ...rest } = row;
+      const { part, upload, seen, ...rest } = row;
+      if (seen) rest.seen = parseStored(strings, seen, 'manual points');
       if (upload) rest.upload = parseStored(UploadIdSchema, upload, 'manual points');
       if (part === wholeBeforeLateness) return { ...rest, group: null, beforeLateness: true };
       return { ...rest, group: part && resolveGroup(row.exercise as string, part as string) };

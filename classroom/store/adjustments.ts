@@ -4,7 +4,6 @@ import { listOf, pairOf } from '../common/stored-json.ts';
 import { entryKinds } from '../intake/entry.ts';
 import { GoalReportSchema } from '../intake/goal-report.ts';
 import { RecordedScoreSchema } from '../intake/recorded-scores.ts';
-import type { Team } from '../teams/teams.ts';
 import type { UploadId } from '../times/upload-record.ts';
 
 /** When an adjustment was made, and by whom. The author may be unknown. */
@@ -18,17 +17,18 @@ export const teamTables = ['overrides', 'comments', 'overall_comments', 'extensi
 
 export type TeamTable = (typeof teamTables)[number];
 
-/** A change for a team is stored once for each member who got it. */
-export interface TeamAttribution extends Attribution {
+/** An adjustment for one student, or for the authors of one upload. */
+export interface Change extends Attribution {
+  /** Empty if it's stored for an upload's authors. */
   readonly learner: string;
-  /** The team that the student got this with, as it was then. Null if it's their own. */
-  readonly team?: Team | null;
-  /** What the student's team held (see `Teams`), starting with the upload that counted. */
-  readonly entries?: readonly string[];
+  /** The id of that upload. It's absent from a student's own change. */
+  readonly uploadId?: string | undefined;
+  /** The rows for other students or uploads that this one replaces. See `hashRow`. */
+  readonly replaces?: readonly string[] | undefined;
 }
 
 /** Points that a teacher awarded manually. Null `points` removes an earlier override. */
-export interface Override extends TeamAttribution {
+export interface Override extends Change {
   readonly exercise: string;
   /**
    * The test group to override, with points on the exercise's own scale. Null means the whole
@@ -50,6 +50,8 @@ export interface Override extends TeamAttribution {
   readonly beforeLateness?: boolean;
   /** The upload that counted when the points were set. For older releases, it's the newest one. */
   readonly upload?: UploadId | undefined;
+  /** The ids of the uploads and the jobs that its students had when the points were set. */
+  readonly seen?: readonly string[] | undefined;
   readonly reason: string;
 }
 
@@ -68,7 +70,7 @@ export interface Decision extends Attribution {
 /**
  * A deadline extension that a teacher granted. The latest one wins, and null reverts to the roster.
  */
-export interface ManualExtension extends TeamAttribution {
+export interface ManualExtension extends Change {
   readonly extension: Extension | null;
   /** The extension as the teacher typed it. */
   readonly text: string | null;
@@ -113,7 +115,7 @@ export interface TimeCorrection extends Attribution {
 }
 
 /** A teacher's comment on a line of a student's file. Null `text` deletes it. */
-export interface LineComment extends TeamAttribution {
+export interface LineComment extends Change {
   readonly exercise: string;
   /**
    * The job whose file was commented on. Together with the one-based `line`, it's used to find the
@@ -128,7 +130,7 @@ export interface LineComment extends TeamAttribution {
  * A teacher's comment on a student's whole submission. The latest one wins, and null `text` deletes
  * it.
  */
-export interface OverallComment extends TeamAttribution {
+export interface OverallComment extends Change {
   readonly text: string | null;
 }
 

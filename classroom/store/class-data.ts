@@ -1,6 +1,9 @@
 import type { ScorableRecord } from '../../grader/index.ts';
 import { parseResultRecord, type ResultRecord } from '../../grader/index.ts';
 import { AdjustmentLog } from './adjustment-log.ts';
+import type { Adjustment, TeamTable } from './adjustments.ts';
+import type { Authorship } from './authorship.ts';
+import { listCurrentChanges } from './current-changes.ts';
 import { type Database, insertRows } from './database.ts';
 import { type FactName, factSchemas } from './fact-schemas.ts';
 import { Facts } from './facts.ts';
@@ -122,6 +125,20 @@ export class ClassData {
         database.run(`delete from works where ${condition}`, ...keys),
       );
       await insertRows(database, 'works', workColumns, newRows);
+    });
+  }
+
+  /** Returns the rows of a table that haven't been replaced, for each student whom they reach. */
+  async listCurrentChanges<Table extends TeamTable>(table: Table): Promise<Adjustment<Table>[]> {
+    const log = await this.adjustments.listRecent<TeamTable>(table);
+    return listCurrentChanges(log, await this.facts.get('authors')) as never;
+  }
+
+  /** Stores the records of some uploads' authors, and keeps the others. */
+  async saveAuthors(uploads: readonly Authorship[]): Promise<void> {
+    await this.transaction(async ({ facts }) => {
+      const all = [...(await facts.get('authors')), ...uploads];
+      await facts.set('authors', [...new Map(all.map((one) => [one.id, one])).values()]);
     });
   }
 

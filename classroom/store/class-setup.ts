@@ -36,8 +36,6 @@ export const ClassSetupSchema = v.object({
    */
   assignment: v.nullable(v.object({ ...SavedFileSchema.entries, isNamed: v.boolean() })),
   answers: v.record(v.string(), v.union([v.string(), listOf(v.string())])),
-  /** Whether the members of most groups submitted different work. */
-  isDivided: v.optional(v.boolean()),
 });
 
 /** A file that a class was graded with. */

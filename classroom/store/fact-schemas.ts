@@ -3,6 +3,7 @@ import { GradingRulesSchema } from '../assignment/grading-rules.ts';
 import { IdentitySchema, OwnerSchema } from '../assignment/identity.ts';
 import { listOf, pairOf } from '../common/stored-json.ts';
 import { LearnerHistorySchema } from '../times/upload-record.ts';
+import { AuthorshipSchema } from './authorship.ts';
 import { ClassSetupSchema } from './class-setup.ts';
 import { EvidenceSchema } from './evidence.ts';
 import { StoredNamesSchema } from './known-names.ts';
@@ -54,6 +55,8 @@ export const factSchemas = {
   /** The names of each student's files and folders in the download. */
   entries: listOf(pairOf(strings)),
   uploads: listOf(LearnerHistorySchema),
+  /** Who wrote each upload, in the order in which the uploads arrived. */
+  authors: v.optional(listOf(AuthorshipSchema), []),
   evidence: v.optional(listOf(pairOf(EvidenceSchema)), []),
   /** The doubts about the times of students whose uploads have no records to derive them from. */
   'unsure times': v.optional(UncertainTimesSchema, {}),

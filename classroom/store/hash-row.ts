@@ -6,8 +6,8 @@ import type { Adjustment } from './adjustments.ts';
 export function hashRow(row: Adjustment): string {
   const varying = { learner: null, ...(isChoice(row) && { value: row.value !== null }) };
   // Each copy fills these in for an older release's rows by itself.
-  const migrated = { worth: undefined, team: undefined, members: undefined, entries: undefined };
-  const marked = row.table === 'overrides' && { upload: undefined };
+  const migrated = { worth: undefined, upload_id: undefined, replaces: undefined };
+  const marked = row.table === 'overrides' && { upload: undefined, seen: undefined };
   const content = { ...toAdjustmentRow(row), table: row.table, ...varying, ...migrated, ...marked };
   return hashBytes(JSON.stringify(content, Object.keys(content).sort()));
 }

@@ -6,6 +6,7 @@ const strings = listOf(v.string());
 const QuestionSchema = v.object({
   about: v.picklist([
     'groups',
+    'authors',
     'owner',
     'attempt',
     'time',

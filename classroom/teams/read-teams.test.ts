@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { FakeClass } from '../testing/fake-class.ts';
-import { readTeams } from './read-teams.ts';
 
 it('follows the last entry in a class whose release recorded no uploads', async () => {
   const week = await FakeClass.open('Red: ada ben');

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import type { Override } from '../store/adjustments.ts';
 import { FakeClass } from '../testing/fake-class.ts';
 import { fakeRules } from '../testing/fake-rows.ts';
-import { readActiveOverrides } from './read-teams.ts';
 
 const roster = 'Red: ada ben, Blue: cy';
 const joined = 'Red: ada ben cy';

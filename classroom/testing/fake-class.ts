@@ -1,7 +1,8 @@
 import { onTestFinished } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { findRecipients, saveChange, saveExtension } from '../adjustments/recipients.ts';
+import { findRecipients } from '../adjustments/recipients.ts';
+import { saveChange, saveExtension } from '../adjustments/save-change.ts';
 import type { GradingRules } from '../assignment/grading-rules.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { OpenedClass } from '../opened-class.ts';
@@ -11,7 +12,6 @@ import { FileQueue } from '../store/file-queue.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { SqliteDatabase } from '../store/sqlite-database.ts';
 import { StoreFile } from '../store/store-file.ts';
-import { keepWithWork } from '../teams/read-teams.ts';
 import { createFakeLearner, fakeRules } from './fake-rows.ts';
 import { type FakeUpload, parseTeams, shareUploads } from './fake-teams.ts';
 

@@ -1,6 +1,5 @@
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import type { Adjustment } from '../store/adjustments.ts';
-import { type Team, Teams } from '../teams/teams.ts';
 import type { UploadRecord } from '../times/upload-record.ts';
 
 /**

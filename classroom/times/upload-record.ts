@@ -14,6 +14,8 @@ import { TimeEvidenceSchema } from './time-evidence.ts';
 const names = listOf(v.string());
 
 const UploadRecordSchema = v.object({
+  /** The id of its `Authorship`. An earlier commit has its repository's. */
+  id: v.string(),
   /** See `getUploadKey`. */
   key: v.string(),
   /** Its position among the student's attempts, starting at 1. */
@@ -25,10 +27,6 @@ const UploadRecordSchema = v.object({
   relativePath: v.string(),
   upload: v.string(),
   origin: v.optional(v.picklist(['kept', 'added', 'commit'])),
-  /** See `former-owners.ts`. */
-  formerTeam: v.optional(v.object({ name: v.string(), members: names })),
-  /** Set if it came under this student's name, rather than only a teammate's. */
-  isOwn: v.optional(v.boolean()),
   tree: v.string(),
   /** The path and the hash of each file. */
   files: listOf(pairOf(v.string())),

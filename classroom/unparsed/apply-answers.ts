@@ -9,16 +9,13 @@ import type { UnparsedValue } from '../discovery/unparsed-value.ts';
 import { getColumnKind } from '../tables/column-kinds.ts';
 import { collectValues } from './collect-values.ts';
 import { canApply, excuse, interpret } from './meanings.ts';
-import { findPartners, sharePartnersWork } from './partners.ts';
 
 /**
- * Collects the input that no parser consumed and applies the teacher's answers about it. `trees` is
- * the folder that holds the students' files.
+ * Collects the input that no parser consumed and applies the teacher's answers about it.
  */
 export function applyAnswers(
-  submissions: Omit<ClassSubmissions, 'unparsed' | 'partners'>,
+  submissions: Omit<ClassSubmissions, 'unparsed'>,
   assignment: Assignment,
-  trees: string,
 ): ClassSubmissions {
   const { answers } = submissions;
   const search = new NameSearch(submissions.learners);
@@ -42,8 +39,7 @@ export function applyAnswers(
   const learners = [...byId.values()].map((learner) => {
     return { ...learner, attempts: orderAttempts(learner.attempts, answers) };
   });
-  const partners = findPartners(submissions, search, assignment, trees);
-  return sharePartnersWork({ ...submissions, learners, unparsed, partners });
+  return { ...submissions, learners, unparsed };
 }
 
 /**

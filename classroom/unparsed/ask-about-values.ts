@@ -199,7 +199,7 @@ function dropRedundant(
       .filter((one) => one.isResolved && !one.isSentence)
       .map((one) => key(one, one.learner)),
     ...findings.filter((one) => !isVague(one)).map((one) => key(one.value, one.learner.person.id)),
-    ...partners.map(({ subject, learner }) => `${subject.replace(/: names$/, '')}\n${learner}`),
+    ...partners.map(({ source, learner }) => `${source}\n${learner}`),
   ]);
   return findings.filter((finding) => {
     const findingKey = key(finding.value, finding.learner.person.id);

@@ -1,6 +1,5 @@
-// Handles students who submitted nothing because a partner submitted for both. `findPartners` finds
-// the candidates, `askAboutPartners` asks the teacher about them, and `sharePartnersWork` applies
-// the answer.
+// Finds students who may have submitted nothing because a partner submitted for both. That's only
+// evidence about an upload's authors, and the teacher decides.
 
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -8,7 +7,7 @@ import { addToGroup } from '../../platform/index.ts';
 import { decodeText, scanTokens } from '../../text/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { splitWords } from '../assignment/find-mentions.ts';
-import type { NameSearch } from '../assignment/name-search.ts';
+import { NameSearch } from '../assignment/name-search.ts';
 import { normalizeId } from '../common/normalize.ts';
 import type {
   ClassSubmissions,
@@ -17,19 +16,11 @@ import type {
 } from '../discovery/class-submissions.ts';
 import { toNamePattern } from '../discovery/file-patterns.ts';
 import { hasStartedWork } from '../discovery/find-exercise-files.ts';
-import { formatLearner } from '../discovery/format-learner.ts';
-import { type GradeIssue, toQuestions } from '../discovery/grade-issues.ts';
 import { thresholds } from '../discovery/thresholds.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
 import type { SideFile } from '../intake/side-file.ts';
-import type { Question } from '../store/questions.ts';
 import { getColumnKind } from '../tables/column-kinds.ts';
 import { readFields, truncateMiddle } from './read-fields.ts';
-
-const choices = {
-  partner: 'they worked together, and both get the points',
-  ignore: 'each student gets points only for their own submission',
-} as const;
 
 /**
  * Finds students without work who are named together with a submitter in signatures, code comments
@@ -37,7 +28,6 @@ const choices = {
  */
 export function findPartners(
   { learners, looseFiles }: Pick<ClassSubmissions, 'learners' | 'looseFiles'>,
-  search: NameSearch,
   assignment: Assignment,
   trees: string,
 ): Partner[] {
@@ -46,6 +36,7 @@ export function findPartners(
     (learner) => !hasStartedWork(learner, exercises) && learner.possibleMatches.length === 0,
   );
   if (withoutWork.length === 0) return [];
+  const search = new NameSearch(learners);
   const byId = new Map(learners.map((learner) => [learner.person.id, learner]));
   // Prefilter by word, because searching every line of a large class for every student would take
   // minutes.
@@ -55,25 +46,21 @@ export function findPartners(
   // A teacher's list may only have first names.
   const findInList = (row: readonly string[]) =>
     search.inRow(row).length > 0 ? search.inRow(row) : search.inProse(row);
-  const toPartners = (subject: string, text: string, ids: readonly string[]): Partner[] => {
+  const toPartners = (source: string, text: string, ids: readonly string[]): Partner[] => {
     const team = [...new Set(ids)].map((id) => byId.get(id)!);
     const submitters = team.filter((one) => hasStartedWork(one, exercises));
     const distinctTrees = new Set(submitters.map(({ attempts }) => attempts.at(-1)!.contents.tree));
     if (distinctTrees.size !== 1 || team.length > thresholds.maxTeamSize) return [];
-    const submitter = submitters[0]!.person.id;
     const others = team.filter((one) => withoutWork.includes(one));
-    return others.map(({ person }) => ({
-      subject,
-      learner: person.id,
-      submitter,
-      text: text.trim(),
-    }));
+    return submitters.flatMap(({ person: { id: submitter } }) =>
+      others.map(({ person }) => ({ source, learner: person.id, submitter, text: text.trim() })),
+    );
   };
   const inSubmissions = learners.flatMap((learner) => {
     const { person, attempts, sideFiles } = learner;
     const lines = [
       ...attempts.flatMap(({ contents, matches }) => [
-        ...contents.signatures,
+        ...[...contents.signatures].filter((one) => !contents.rememberedSignatures.has(one)),
         ...`${contents.archivePrefix}${[...matches.files.values()].join('/')}`.split('/'),
       ]),
       ...listComments(learner, assignment, trees),
@@ -84,7 +71,7 @@ export function findPartners(
     ];
     return [...new Set(lines)].flatMap((line) => {
       const parts = [line, ...line.split(/\s(?:and|und|et|y|with|mit)\s|[&+"']/)];
-      return toPartners('names in hand-ins', line, [
+      return toPartners('', line, [
         person.id,
         ...(mayNameNonSubmitter(parts) ? search.inRow(parts) : []),
       ]);
@@ -93,7 +80,7 @@ export function findPartners(
   const inLists = looseFiles.flatMap((file) =>
     listTeams(file).flatMap((rows) =>
       toPartners(
-        `${toNamePattern(file.name)}: names`,
+        toNamePattern(file.name),
         rows.flat().join(', '),
         rows.some(mayNameNonSubmitter) ? rows.flatMap(findInList) : [],
       ),
@@ -140,53 +127,4 @@ function listTeams({ name, text }: SideFile): (readonly string[])[][] {
     if (getColumnKind(label) === 'group') addToGroup(teams, value, row);
   }
   return [...teams.values()];
-}
-
-/**
- * Gives partners the submitter's work if the teacher has confirmed it. A student named in two
- * submissions gets neither.
- */
-export function sharePartnersWork(submissions: ClassSubmissions): ClassSubmissions {
-  const { learners, partners, answers } = submissions;
-  const confirmed = partners.filter(
-    ({ subject }) => answers.getChoice(subject, choices) === 'partner',
-  );
-  const share = (learner: LearnerSubmissions): LearnerSubmissions => {
-    const [only, ...others] = confirmed.filter((one) => one.learner === learner.person.id);
-    if (!only || others.length > 0) return learner;
-    const submitter = learners.find(({ person }) => person.id === only.submitter)!;
-    const matchReasons = [`the partner of ${formatLearner(submitter)}: "${only.text}"`];
-    return {
-      ...learner,
-      matchReasons,
-      attempts: submitter.attempts,
-      sideFiles: submitter.sideFiles,
-    };
-  };
-  return { ...submissions, learners: learners.map(share) };
-}
-
-/** Asks about possible partners who still have no work. */
-export function askAboutPartners(
-  submissions: ClassSubmissions,
-  exercises: readonly string[],
-): Question[] {
-  const { learners, partners, answers } = submissions;
-  const find = (id: string) => learners.find(({ person }) => person.id === id)!;
-  const issues = partners.flatMap(({ subject, learner, submitter, text }): GradeIssue[] => {
-    const answer = answers.getChoice(subject, choices);
-    if (answer === 'ignore' || hasStartedWork(find(learner), exercises)) return [];
-    return [
-      {
-        subject,
-        question: 'Did these students work with a partner? They would get 0 points',
-        learner: find(learner),
-        exercises,
-        evidence: `no work, but is named with ${formatLearner(find(submitter))} in "${text.slice(0, 80)}"`,
-        choices: answer ? { ignore: choices.ignore } : choices,
-        alternative: 'Or enter the teams in the roster\'s "team" column.',
-      },
-    ];
-  });
-  return toQuestions(issues);
 }

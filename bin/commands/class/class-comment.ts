@@ -52,7 +52,7 @@ async function commentOverall(
 ): Promise<void> {
   const text = rawText === 'none' ? null : rawText.trim() || null;
   const lines = await changeClass(out, async (course) => {
-    const recipients = await findRecipients(course, learner, team);
+    const recipients = await findRecipients(course, learner, { wholeTeam: team });
     const { rows } = recipients;
     await course.commentOverall({ learner: rows[0]!.learner.id, recipients, text });
     const oldTexts = rows.map(({ comment }) => comment);
@@ -77,7 +77,7 @@ async function commentLine(
     );
   const text = rawText === 'none' ? null : rawText;
   const lines = await changeClass(out, async (course) => {
-    const recipients = await findRecipients(course, learner, team);
+    const recipients = await findRecipients(course, learner, { wholeTeam: team, exercise });
     const { rows } = recipients;
     const { id, cell } = await findLearnerCell(course, rows[0]!.learner.id, exercise);
     const others = rows.filter((row) => getCell(row, cell.exercise).job !== cell.job);

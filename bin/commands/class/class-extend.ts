@@ -20,9 +20,10 @@ export async function classExtend(
   const undo = time === 'none';
   await changeOrSave(out, { learner, extension: time, team, reason, undo }, async (course) => {
     const text = undo ? null : time;
-    const found = await findRecipients(course, learner, team);
+    const scope = { wholeTeam: team, isExtension: true };
+    const found = await findRecipients(course, learner, scope);
     const extended = await course.extend({ learner, recipients: found, text, reason });
-    const { rows } = await findRecipients(course, learner, team);
+    const { rows } = await findRecipients(course, learner, scope);
     const lines: string[] = [];
     for (const row of rows) {
       const { id, name } = row.learner;

@@ -50,7 +50,10 @@ export async function classOverride(
       'Remove the option, or pass a number of points.',
     );
   const lines = await changeClass(out, async (course) => {
-    const recipients = await findRecipients(course, learner, team);
+    const recipients = await findRecipients(course, learner, {
+      wholeTeam: team,
+      exercise: exerciseName,
+    });
     const { rows } = recipients;
     const before = await course.listOverrides();
     const saved = await course.override({
@@ -70,14 +73,16 @@ export async function classOverride(
         await describeOutcome(course, { ...saved, learner: row.learner.id }, points, options),
       );
     const own = before.filter(
-      (one) => !one.team && one.exercise === saved.exercise && one.group === saved.group,
+      (one) => !one.uploadId && one.exercise === saved.exercise && one.group === saved.group,
     );
     const oldPoints = rows.map((row) =>
       own.some((one) => one.learner === row.learner.id)
         ? formatPoints(findOverride(row, saved))
         : undefined,
     );
-    const replaced = recipients.team ? describeReplaced(rows, oldPoints, formatPoints(saved)) : '';
+    const replaced = recipients.upload
+      ? describeReplaced(rows, oldPoints, formatPoints(saved))
+      : '';
     return [...outcomes, replaced, describeUnaffected(recipients)];
   });
   printText(lines.join(''));

@@ -1,6 +1,4 @@
 import { expect, it } from 'vitest';
-import { Teams } from '../../teams/teams.ts';
-import { addEntries } from './add-entries.ts';
 
 const adjustment = { atMs: 0, learner: 'ada', team: { name: 'red', members: ['ada', 'ben'] } };
 

@@ -125,4 +125,15 @@ alter table comments add column entries text;
 alter table overall_comments add column entries text;
 alter table extensions add column entries text;
 `,
+  `
+alter table overrides add column seen text;
+alter table overrides add column upload_id text;
+alter table overrides add column replaces text;
+alter table comments add column upload_id text;
+alter table comments add column replaces text;
+alter table overall_comments add column upload_id text;
+alter table overall_comments add column replaces text;
+alter table extensions add column upload_id text;
+alter table extensions add column replaces text;
+`,
 ];

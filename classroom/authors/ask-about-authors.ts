@@ -1,0 +1,94 @@
+import { quoteShellArg } from '../../platform/index.ts';
+import { escapeControlChars } from '../../text/index.ts';
+import { formatList } from '../../text/words.ts';
+import { isSameSubject } from '../assignment/answers.ts';
+import { formatTeam } from '../assignment/team-names.ts';
+import { formatNameList } from '../common/format-name-list.ts';
+import type { Authorship } from '../store/authorship.ts';
+import type { Question } from '../store/questions.ts';
+import type { AuthorSource } from './author-answers.ts';
+import {
+  allUploadsSubject,
+  formatNumberedName,
+  listOptions,
+  namesOtherWorker,
+} from './author-answers.ts';
+import type { Student } from './roster-teams.ts';
+import { RosterTeams } from './roster-teams.ts';
+
+/** The part of a class that the question about authors is derived from. */
+export interface AuthorQuestionInput {
+  readonly uploads: readonly Authorship[];
+  readonly learners: readonly (Student & { readonly name: string; readonly inRoster: boolean })[];
+  /** The ids of the uploads that are some student's attempt. */
+  readonly attempted: ReadonlySet<string>;
+  /** The points, extension and comments that each upload carries, in words, by its id. */
+  readonly changes: ReadonlyMap<string, readonly string[]>;
+  readonly exercises: readonly string[];
+}
+
+const reasons: Readonly<Record<AuthorSource, string>> = {
+  saved: 'as before',
+  named: 'as the upload says',
+  roster: 'as the roster says',
+};
+
+/** Asks who wrote the uploads whose evidence disagrees. There's one question for all of them. */
+export function askAboutAuthors(input: AuthorQuestionInput): Question[] {
+  const { uploads, learners, attempted, changes, exercises } = input;
+  const disputed = uploads.filter(
+    ({ id, isDisputed }) => isDisputed && (attempted.has(id) || changes.has(id)),
+  );
+  if (disputed.length === 0) return [];
+  const teams = RosterTeams.fromLearners(learners);
+  const names = new Map(learners.map(({ id, name }) => [id, name]));
+  const formatAuthors = (ids: readonly string[]): string =>
+    formatList(ids.flatMap((id) => names.get(id) ?? []));
+  const lines = disputed.flatMap((upload) => {
+    const isAmbiguous = disputed.some(
+      (one) => one !== upload && isSameSubject(one.name, upload.name),
+    );
+    const label = isAmbiguous ? formatNumberedName(upload, uploads) : upload.name;
+    const carried = changes.get(upload.id);
+    const options = [...listOptions(upload, teams)].map(([source, authors]) => {
+      const reason = source === 'named' && upload.clue ? upload.clue : reasons[source];
+      const answer = source === 'roster' ? formatRosterAnswer(authors, teams) : source;
+      return `  --answer ${quoteShellArg(escapeControlChars(`${label}=${answer}`))}  ${formatAuthors(authors)} (${reason})`;
+    });
+    const isSuspect = namesOtherWorker(upload, uploads, teams);
+    return [
+      `${escapeControlChars(label)}${carried ? `, with ${formatList(carried)}` : ''}:`,
+      ...options,
+      ...(isSuspect ? ['  It names someone who has other work, so authors=named skips it.'] : []),
+    ];
+  });
+  const sources = new Set(disputed.flatMap((upload) => [...listOptions(upload, teams).keys()]));
+  return [
+    {
+      about: 'authors',
+      learners: [...new Set(disputed.flatMap((upload) => listAffected(upload, teams)))],
+      exercises,
+      text: `Who are the authors of ${formatNameList([...new Set(disputed.map(({ name }) => `"${name}"`))])}? The evidence disagrees.`,
+      remedy: [
+        'Run `class grade` again with one answer for each. They stay with the upload.',
+        ...lines,
+        'You can also answer with any team, or with students, separated by commas.',
+        `To answer for all at once, add --answer ${allUploadsSubject}=${[...sources].join(` or ${allUploadsSubject}=`)}.`,
+      ].join('\n'),
+    },
+  ];
+}
+
+/** Whoever else wrote a new upload, its sender did. */
+function listAffected(upload: Authorship, teams: RosterTeams): string[] {
+  const candidates = [...listOptions(upload, teams).values()].flat();
+  return candidates.filter((id) => upload.decidedBy || !upload.senders.includes(id));
+}
+
+/** The answer has to mean the same students if the teacher gives it later. */
+function formatRosterAnswer(authors: readonly string[], teams: RosterTeams): string {
+  const team = teams.getTeam(authors[0]!);
+  return team && teams.areSame(teams.listMembers(team), authors)
+    ? formatTeam(team)
+    : authors.join();
+}

@@ -1,0 +1,169 @@
+// The teacher's answers about authors. They change an upload's record, and aren't remembered by its
+// file name, which the next upload may have too.
+
+import { isSameSubject } from '../assignment/answers.ts';
+import { ClassInputError } from '../common/class-input-error.ts';
+import { resolveAssignee } from '../matching/resolve-assignee.ts';
+import type { LearnerNames } from '../matching/resolve-learner.ts';
+import { listMatchingLearners, listMembers, resolveLearner } from '../matching/resolve-learner.ts';
+import type { Authorship } from '../store/authorship.ts';
+import type { RosterTeams } from './roster-teams.ts';
+
+/** The subject of the answer for all uploads that are in dispute. */
+export const allUploadsSubject = 'authors';
+
+/** Where an answer can take the authors from. */
+const sources = ['roster', 'saved', 'named'] as const;
+export type AuthorSource = (typeof sources)[number];
+
+/** An `--answer` about one upload, or about all. */
+export type AuthorAnswer = readonly [subject: string, answer: string];
+
+/**
+ * Picks the answers about authors from a command's. One student or team is only such an answer for an
+ * upload that has been asked about. For any other, it says who sent it.
+ */
+export function pickAuthorAnswers(
+  given: readonly AuthorAnswer[],
+  uploads: readonly Authorship[],
+  roster: readonly LearnerNames[],
+): AuthorAnswer[] {
+  return given.filter(([subject, answer]) => {
+    if (isSameSubject(subject, allUploadsSubject) && isSource(answer)) return true;
+    if (answer === 'saved' || answer === 'named' || listStudents(answer, roster).length > 1)
+      return true;
+    return findUploads(subject, uploads).some(
+      ({ name, isDisputed, decidedBy }) =>
+        answer !== 'ignore' &&
+        (isDisputed ||
+          decidedBy === 'answer' ||
+          answer === 'roster' ||
+          !isSameSubject(subject, name)),
+    );
+  });
+}
+
+/** Returns the records with the answers applied. Throws ClassInputError. */
+export function applyAuthorAnswers(
+  uploads: readonly Authorship[],
+  answers: readonly AuthorAnswer[],
+  roster: readonly LearnerNames[],
+  teams: RosterTeams,
+): Authorship[] {
+  const chosen = new Map<Authorship, readonly string[]>();
+  const isForAll = ([subject, answer]: AuthorAnswer): boolean =>
+    isSameSubject(subject, allUploadsSubject) && isSource(answer);
+  const source = answers.findLast(isForAll)?.[1] as AuthorSource | undefined;
+  for (const upload of source ? uploads.filter(({ isDisputed }) => isDisputed) : []) {
+    const authors = listOptions(upload, teams).get(source!);
+    if (authors && !(source === 'named' && namesOtherWorker(upload, uploads, teams)))
+      chosen.set(upload, authors);
+  }
+  for (const [subject, answer] of answers.filter((one) => !isForAll(one))) {
+    for (const upload of requireUploads(subject, uploads))
+      chosen.set(upload, resolveAuthors(upload, answer, roster, teams));
+  }
+  return uploads.map((upload) => {
+    const authors = chosen.get(upload);
+    return authors ? { ...upload, authors, decidedBy: 'answer', isDisputed: false } : upload;
+  });
+}
+
+/** Returns an upload's possible authors, by where they come from. */
+export function listOptions(
+  upload: Authorship,
+  teams: RosterTeams,
+): Map<AuthorSource, readonly string[]> {
+  const options: [AuthorSource, readonly string[]][] = [
+    ['saved', upload.decidedBy ? upload.authors : []],
+    ['named', upload.named ?? []],
+    ['roster', teams.listAuthors(upload)],
+  ];
+  return new Map(options.filter(([, authors]) => authors.length > 0));
+}
+
+/** Names an upload among others of the same name, which are numbered as they arrived. */
+export function formatNumberedName(upload: Authorship, uploads: readonly Authorship[]): string {
+  const namesakes = uploads.filter(({ name }) => isSameSubject(name, upload.name));
+  return `${upload.name}#${namesakes.indexOf(upload) + 1}`;
+}
+
+/** Students can write any name on their work, so this only passes in an answer for the one upload. */
+export function namesOtherWorker(
+  upload: Authorship,
+  uploads: readonly Authorship[],
+  teams: RosterTeams,
+): boolean {
+  const named = upload.named ?? [];
+  const others = named.filter((id) => !upload.senders.includes(id));
+  return uploads.some((other) => {
+    const authors = other.isDisputed && other.named?.length ? other.named : other.authors;
+    const workers = [...authors, ...other.senders];
+    return (
+      other.key !== '' &&
+      others.some((id) => workers.includes(id)) &&
+      !teams.areSame(authors, named)
+    );
+  });
+}
+
+function findUploads(subject: string, uploads: readonly Authorship[]): Authorship[] {
+  const findNamed = (name: string) => uploads.filter((one) => isSameSubject(one.name, name));
+  const [, name = '', number = ''] = /^(.*)#(\d+)$/s.exec(subject) ?? [];
+  const numbered = number ? findNamed(name)[Number(number) - 1] : undefined;
+  return numbered ? [numbered] : findNamed(subject);
+}
+
+/** A name means those of its uploads that are in dispute, or else all of them. */
+function requireUploads(subject: string, uploads: readonly Authorship[]): Authorship[] {
+  const found = findUploads(subject, uploads);
+  if (found.length === 0)
+    throw new ClassInputError(
+      `The answer for "${subject}" has no effect, because no upload has that name.`,
+      'Copy the name from the question, or from the class report.',
+    );
+  const disputed = found.filter(({ isDisputed }) => isDisputed);
+  return disputed.length > 0 ? disputed : found;
+}
+
+function resolveAuthors(
+  upload: Authorship,
+  answer: string,
+  roster: readonly LearnerNames[],
+  teams: RosterTeams,
+): readonly string[] {
+  if (isSource(answer)) {
+    const authors = listOptions(upload, teams).get(answer);
+    if (authors) return authors;
+    throw new ClassInputError(
+      `"${upload.name}" has no ${answer} authors.`,
+      "Answer with a team's name, or with its authors' ids, separated by commas.",
+    );
+  }
+  const students = listStudents(answer, roster);
+  if (students.length > 1) return students;
+  const parts =
+    listMatchingLearners(roster, (one) => one, answer).length > 0 ? [] : splitList(answer);
+  // This reports the name in a list that's mistyped or ambiguous.
+  if (parts.length > 1 && listMembers(roster, (one) => one, answer).length === 0)
+    return [...new Set(parts.map((part) => resolveLearner(roster, (one) => one, part).id))];
+  const assignee = resolveAssignee(roster, answer);
+  return typeof assignee === 'string' ? teams.listMembers(assignee) : [assignee.id];
+}
+
+/** Reads a list of students. It's empty if one is unclear, and "Abel, Ada" is only one. */
+function listStudents(answer: string, roster: readonly LearnerNames[]): string[] {
+  const parts = splitList(answer);
+  if (parts.length < 2) return [];
+  const matches = parts.map((part) => listMatchingLearners(roster, (one) => one, part));
+  if (matches.some(({ length }) => length !== 1)) return [];
+  return [...new Set(matches.map(([student]) => student!.id))];
+}
+
+function splitList(answer: string): string[] {
+  return answer.split(',').flatMap((part) => part.trim() || []);
+}
+
+function isSource(answer: string): answer is AuthorSource {
+  return sources.some((source) => source === answer);
+}

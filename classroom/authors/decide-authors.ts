@@ -1,0 +1,131 @@
+// The two rules for an upload's authors. They're decided once, if all the evidence agrees. After
+// that, only the teacher changes them, and any new evidence to the contrary is a question.
+
+import type { Authorship } from '../store/authorship.ts';
+import type { RosterTeams } from './roster-teams.ts';
+
+/** What an upload and the roster say about its authors. `Authorship` explains the fields. */
+export interface AuthorEvidence extends Pick<Authorship, 'senders' | 'team' | 'clue'> {
+  readonly named: readonly string[];
+  /** True if the teacher has said whose entry it is, in an answer or in the roster. */
+  readonly isAssigned?: boolean;
+}
+
+/** The teams of one run of `class grade`, and what the teacher has said about them. */
+export interface TeamContext {
+  readonly teams: RosterTeams;
+  /** The students whose team differs from the last run's. */
+  readonly regrouped: ReadonlySet<string>;
+  /** The students whose group may not be a team, because `--groups` is missing. */
+  readonly unconfirmed: ReadonlySet<string>;
+  /** This run's `--answer roster=…`. */
+  readonly rosterAnswer?: string | undefined;
+}
+
+/** Returns an upload's record as of this run. A new upload has a provisional one. */
+export function decideAuthors(
+  upload: Authorship,
+  { isAssigned = false, ...evidence }: AuthorEvidence,
+  context: TeamContext,
+): Authorship {
+  const { teams, regrouped, rosterAnswer } = context;
+  const next = { ...upload, ...evidence };
+  const isMatchedAnew = hasOtherSender(upload, evidence, teams);
+  const isPlain = upload.decidedBy === 'evidence' && !upload.isDisputed;
+  const startsOver = isMatchedAnew
+    ? isAssigned || (isPlain && !upload.team)
+    : isPlain && needsGroups(next, context);
+  if (!upload.decidedBy || startsOver) return decideFirst(next, evidence, context);
+
+  const involved = [...upload.authors, ...evidence.senders, ...teams.listAuthors(evidence)];
+  if (!isMatchedAnew && !involved.some((id) => regrouped.has(id)))
+    return checkNames(upload, next, teams);
+  if (rosterAnswer && rosterAnswer !== 'current' && upload.previous)
+    return { ...next, ...upload.previous, previous: undefined };
+  const { authors, decidedBy, isDisputed } = upload;
+  const mayFollowRoster =
+    rosterAnswer !== undefined && isPlain && !isMatchedAnew && evidence.team === upload.team;
+  const revised = compareWithRoster(next, mayFollowRoster, teams);
+  return checkNames(upload, { ...revised, previous: { authors, decidedBy, isDisputed } }, teams);
+}
+
+/** Returns the evidence about an upload that isn't matched to anyone in this run's download. */
+export function recallEvidence(upload: Authorship, teams: RosterTeams): AuthorEvidence {
+  const { senders, team, authors, named, clue } = upload;
+  const sender = senders.find((id) => teams.has(id));
+  // A team that has lost its name is recognized by its members.
+  const isGone = team !== '' && teams.listMembers(team).length === 0;
+  const member = sender ?? (isGone ? authors.find((id) => teams.has(id)) : undefined);
+  return { senders, team: member ? teams.getTeam(member) : team, named: named ?? [], clue };
+}
+
+/** Returns whether an upload only reaches its sender's group if the teacher says that it's a team. */
+export function needsGroups(
+  upload: Pick<Authorship, 'senders' | 'team'>,
+  { teams, unconfirmed }: Pick<TeamContext, 'teams' | 'unconfirmed'>,
+): boolean {
+  const { senders } = upload;
+  return (
+    senders.some((id) => unconfirmed.has(id)) && !teams.areSame(senders, teams.listAuthors(upload))
+  );
+}
+
+function decideFirst(
+  upload: Authorship,
+  evidence: AuthorEvidence,
+  context: TeamContext,
+): Authorship {
+  const { teams } = context;
+  const { senders } = upload;
+  const byRoster = teams.listAuthors(upload);
+  const isDisputed = !agrees(evidence.named, byRoster, teams);
+  // Until a dispute is settled, no one but the sender is shown the work.
+  const found =
+    isDisputed && senders.length > 0 ? senders : [...new Set([...byRoster, ...senders])];
+  const isCertain =
+    !isDisputed && !needsGroups(upload, context) && senders.every((id) => teams.has(id));
+  return {
+    ...upload,
+    authors: found.length > 0 ? found : upload.authors,
+    decidedBy: isCertain ? 'evidence' : null,
+    isDisputed,
+    previous: undefined,
+  };
+}
+
+/** A team that was corrected around its sender keeps the upload. Any other difference is a question. */
+function compareWithRoster(upload: Authorship, mayFollow: boolean, teams: RosterTeams): Authorship {
+  const { authors, named, decidedBy } = upload;
+  const byRoster = teams.listAuthors(upload);
+  const isUnopposed = agrees(named ?? [], byRoster, teams);
+  if (agrees(byRoster, authors, teams))
+    return { ...upload, isDisputed: upload.isDisputed && !isUnopposed && decidedBy !== 'answer' };
+  // With none of the authors left in it, the team's name has gone to other students.
+  if (!mayFollow || !isUnopposed || !byRoster.some((id) => authors.includes(id)))
+    return { ...upload, isDisputed: true };
+  return { ...upload, authors: [...byRoster, ...authors.filter((id) => !teams.has(id))] };
+}
+
+/** Names only count when they're new, so that the teacher is asked about them once. */
+function checkNames(before: Authorship, upload: Authorship, teams: RosterTeams): Authorship {
+  const named = upload.named ?? [];
+  if (before.named === null || teams.areSame(before.named, named)) return upload;
+  if (!agrees(named, upload.authors, teams)) return { ...upload, isDisputed: true };
+  const isSupported = agrees(teams.listAuthors(upload), upload.authors, teams);
+  return { ...upload, isDisputed: upload.isDisputed && !isSupported };
+}
+
+function hasOtherSender(
+  upload: Authorship,
+  { senders, team }: AuthorEvidence,
+  teams: RosterTeams,
+): boolean {
+  if (senders.length === 0) return team !== recallEvidence(upload, teams).team;
+  if (upload.senders.length > 0) return !teams.areSame(senders, upload.senders);
+  return senders.some((id) => teams.has(id) && !upload.authors.includes(id));
+}
+
+/** Evidence that names no one agrees with anything. */
+function agrees(listed: readonly string[], others: readonly string[], teams: RosterTeams): boolean {
+  return listed.length === 0 || teams.areSame(listed, others);
+}

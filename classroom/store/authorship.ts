@@ -1,0 +1,70 @@
+// Who wrote each upload. That's decided once and stored, because the roster keeps changing.
+
+import * as v from 'valibot';
+import { listOf } from '../common/stored-json.ts';
+import { hashBytes } from '../intake/hash-tree.ts';
+import type { UploadRecord } from '../times/upload-record.ts';
+
+const ids = listOf(v.string());
+
+const DecisionSchema = v.object({
+  /** The students who get the upload. Someone who drops the class stays on this list. */
+  authors: ids,
+  /** Null while the authors are provisional, so that each run looks at the evidence again. */
+  decidedBy: v.nullable(v.picklist(['evidence', 'answer'])),
+  /** True if the evidence disagrees, so that the grades wait for the teacher. */
+  isDisputed: v.boolean(),
+});
+
+export const AuthorshipSchema = v.object({
+  ...DecisionSchema.entries,
+  /** See `createUploadId`. It survives a rename. */
+  id: v.string(),
+  /**
+   * See `getUploadKey`. An upload that was never keyed has its tree instead. It's empty for an
+   * upload without files, which only carries a team's extension, points or comment.
+   */
+  key: v.string(),
+  /** The name of its entry, which is how the teacher refers to it. */
+  name: v.string(),
+  /** Its path in the download. See `getUploadPath`. */
+  path: v.string(),
+  /** The students under whose name it came. It's empty if it came under a team's name. */
+  senders: ids,
+  /** The team that it's named after, or else its sender's, as of the last run. */
+  team: v.string(),
+  /** The students whom the upload itself names as its authors. Null if that was never read. */
+  named: v.nullable(ids),
+  /** Where it names them, for the teacher to read. */
+  clue: v.string(),
+  /** The decision from before its authors' teams last changed, for `roster=previous`. */
+  previous: v.optional(DecisionSchema),
+});
+
+/** The record of one upload's authors. It outlives the files, because marks refer to it. */
+export type Authorship = Readonly<v.InferOutput<typeof AuthorshipSchema>>;
+
+/** Copies of a class that read the same upload give it the same id, so their marks can be merged. */
+export function createUploadId(key: string, path: string): string {
+  return hashBytes(`${key}\n${path}`).slice(0, 12);
+}
+
+/** Says where an upload is in the download, even if its entry holds several. */
+export function getUploadPath({
+  relativePath,
+  upload,
+}: Pick<UploadRecord, 'relativePath' | 'upload'>): string {
+  return upload ? `${relativePath}/${upload}` : relativePath;
+}
+
+/** Gives a record's students their current ids. */
+export function mapStudents(upload: Authorship, getId: (id: string) => string): Authorship {
+  const { authors, senders, named, previous } = upload;
+  return {
+    ...upload,
+    authors: authors.map(getId),
+    senders: senders.map(getId),
+    named: named?.map(getId) ?? null,
+    previous: previous && { ...previous, authors: previous.authors.map(getId) },
+  };
+}
