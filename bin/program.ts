@@ -280,7 +280,10 @@ export function createProgram(setExitCode: SetExitCode, commandName?: string): C
       '--assignment <json>',
       "the assignment file from your teacher (default: the one in your workspace, or else every exercise you've started)",
     )
-    .option('--from <name>', 'your full name and student ID; saved for next time')
+    .option(
+      '--from <name>',
+      "your full name and student ID, saved for next time; in a team, pass every member's name for each assignment",
+    )
     .option(
       '--out <file>',
       'output file or directory (default: ./hand-in-TITLE.zip, or ./hand-in.zip without an assignment)',

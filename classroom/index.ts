@@ -25,7 +25,12 @@ export {
   type HandInScore,
   parseRecordedScores,
 } from './intake/recorded-scores.ts';
-export { formatSignature, handInFileName, maxSignatureLength } from './intake/signature.ts';
+export {
+  formatSignature,
+  handInFileName,
+  maxSignatureLength,
+  rememberedSignatureLine,
+} from './intake/signature.ts';
 export * from './lazy.ts';
 export type { MergeReport } from './merge/class-merge.ts';
 export type { Findings } from './reading/findings.ts';

@@ -12,6 +12,8 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { readSubmissionsDir } from '../../classroom/intake/entry.ts';
+import { ingestAttempt } from '../../classroom/intake/ingest-attempt.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { findWorkspace, markGoalReached, openProgress } from '../../learner/index.ts';
@@ -93,6 +95,32 @@ it('includes the --from name, which the workspace remembers', async () => {
   const { out } = await runCourseInProcess(folder, command.split(' '));
   expect(out).toContain('a.zip: the submission says it\'s from "Ada Abel"');
   expect((await handIn('--from', 'x'.repeat(201))).code).toBe(2);
+});
+
+it('flags names that were given for another assignment', async () => {
+  const team = 'Ada Abel, Ben Brandt';
+  const handIn = async (title: string, ...flags: string[]) => {
+    write('team/assignment.json', JSON.stringify({ title, exercises: [taints.id] }));
+    const args = ['--assignment', '../team/assignment.json', '--out', '../team/a.zip', ...flags];
+    const { out } = await runCourseInProcess(workspace, ['hand-in', ...args]);
+    const { entries } = readSubmissionsDir(join(folder, 'team'));
+    const parts = [{ entry: entries.find(({ name }) => name === 'a.zip')!, file: '' }];
+    const contents = await ingestAttempt({ path: 'a.zip', parts }, join(folder, 'trees'));
+    expect(out).toContain(`The archive is signed "${[...contents.signatures].join()}"`);
+    expect(out).toContain("In a team, pass every member's name to --from");
+    expect(out.includes('from an earlier hand-in')).toBe(contents.rememberedSignatures.size > 0);
+    return [...contents.rememberedSignatures];
+  };
+  expect(await handIn('Week 1', '--from', team)).toEqual([]);
+  expect(await handIn('Week 1')).toEqual([]);
+  expect(await handIn('Week 2')).toEqual([team]);
+  expect(await handIn('Week 2')).toEqual([team]);
+  expect(await handIn('Week 2', '--from', team)).toEqual([]);
+  // An older version only writes this file.
+  write('my-cluster/.course/hand-in-from.txt', 'Ada Abel');
+  expect(await handIn('Week 2')).toEqual(['Ada Abel']);
+  rmSync(join(workspace, '.course/hand-in-for.json'));
+  expect(await handIn('Week 2')).toEqual(['Ada Abel']);
 });
 
 it('reports the assigned goals, and no others, to the teacher', async () => {

@@ -9,6 +9,7 @@ import {
   handInFileName,
   readAssignment,
   readAssignmentFile,
+  rememberedSignatureLine,
 } from '../../classroom/index.ts';
 import { readGoals } from '../../cluster/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
@@ -76,7 +77,12 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
           : t('To get started, run: npx course launch')),
     );
   const path = resolveArchivePath(options.out, `${getArchiveName(assignment)}.zip`);
-  const from = await resolveSubmitterName(workspace, options.from, askIfAttended);
+  const { from, isRemembered } = await resolveSubmitterName(
+    workspace,
+    assignment,
+    options.from,
+    askIfAttended,
+  );
   // Hash first, so that a save during the grading shows up as a change.
   const tree = openSourceTree(dir);
   const hashes = new Map(started.map(({ id, file }) => [id, hashSolution(tree, file)]));
@@ -102,12 +108,16 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
     courseVersion,
   });
   const warning = await keepBetterArchive(path, scores);
+  const note = [
+    text,
+    describeInputs(records, hashes),
+    formatScores(scores),
+    ...(isRemembered ? [rememberedSignatureLine] : []),
+  ];
   await writeZip(path, {
     root: dir,
     files: [...new Set(files)],
-    notes: {
-      [handInFileName]: `${text}\n${describeInputs(records, hashes)}\n${formatScores(scores)}\n`,
-    },
+    notes: { [handInFileName]: `${note.join('\n')}\n` },
     now,
   });
   printText(`${translation}\n`);
@@ -116,16 +126,24 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
       `${t('The archive tells your teacher which of these goals you reached. They earn no points.')}\n`,
     );
   printText(`${t('Upload this file as is:')}\n  ${path}\n`);
-  printText(
-    from
-      ? t('To change the name on it: npx course hand-in --from "NAME, ID"\n')
-      : t('To add your name: npx course hand-in --from "NAME, ID"\n'),
-  );
+  printSignature(from, isRemembered);
   const lateWarning = assignment && warnOfLatePenalty(assignment, now);
   for (const each of [warning, warnOfLostPasses(session, exercises, records), lateWarning]) {
     if (each) printText(`\n${each}\n`);
   }
   return exitCode.success;
+}
+
+function printSignature(from: string, isRemembered: boolean): void {
+  if (isRemembered)
+    printText(t('The archive is signed "{from}", as saved from an earlier hand-in.\n', { from }));
+  else if (from) printText(t('The archive is signed "{from}".\n', { from }));
+  printText(
+    from
+      ? t('To change the name on it: npx course hand-in --from "NAME, ID"\n')
+      : t('To add your name: npx course hand-in --from "NAME, ID"\n'),
+  );
+  printText(t("In a team, pass every member's name to --from, again for each assignment.\n"));
 }
 
 function describeInputs(

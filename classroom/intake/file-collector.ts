@@ -17,6 +17,7 @@ import { containsCode, decodeIfText, isIrrelevantPath } from './side-file.ts';
 import {
   findCreatedText,
   handInFileName,
+  hasRememberedSignature,
   parseAssignmentTitle,
   parseSignature,
 } from './signature.ts';
@@ -196,9 +197,9 @@ export class FileCollector {
   }
 
   private recordHandIn(path: string, content: Buffer, time: SourcedTime | null): void {
-    const { signatures, goalReports, scoresByFolder, titlesByFolder, handIns } = this.inventory;
+    const { goalReports, scoresByFolder, titlesByFolder, handIns } = this.inventory;
     const from = parseSignature(content);
-    if (from && signatures.size < maxNames) signatures.add(from);
+    if (from) this.recordSignature(from, hasRememberedSignature(content));
     const report = parseGoalReport(content.toString('latin1'));
     if (report && goalReports.length < intakeLimits.archives) goalReports.push({ ...report, from });
     const folder = path.slice(0, -handInFileName.length);
@@ -212,6 +213,14 @@ export class FileCollector {
       // The note is in another language, or its zone is ambiguous.
       if (time?.source === 'archive') handIns.set(path, time.ms);
     }
+  }
+
+  private recordSignature(from: string, isRemembered: boolean): void {
+    const { signatures, rememberedSignatures } = this.inventory;
+    if (!isRemembered) rememberedSignatures.delete(from);
+    if (signatures.has(from) || signatures.size >= maxNames) return;
+    signatures.add(from);
+    if (isRemembered) rememberedSignatures.add(from);
   }
 
   private recordName(

@@ -40,6 +40,8 @@ export class Inventory {
   readonly branches: Branch[] = [];
   /** The author names from the hand-in.txt files that `course hand-in` writes. */
   readonly signatures: Set<string> = new Set();
+  /** The signatures that `hand-in` remembered from another assignment, in every file that has them. */
+  readonly rememberedSignatures: Set<string> = new Set();
   /** When each hand-in.txt was written, in epoch ms, by path. */
   readonly handIns: Map<string, number> = new Map();
   /** What the hand-in.txt files say about goals. */

@@ -21,6 +21,14 @@ export function parseSignature(content: Buffer): string | undefined {
   return from && escapeControlChars(from.slice(0, maxSignatureLength));
 }
 
+/** The line that marks a signature as left over from other work, maybe with another team. */
+export const rememberedSignatureLine = 'Signature: remembered from an earlier hand-in';
+
+/** Returns whether a hand-in.txt has that line. Older versions of the course never wrote it. */
+export function hasRememberedSignature(content: Buffer): boolean {
+  return content.toString().split(/\r?\n/).includes(rememberedSignatureLine);
+}
+
 /** Returns the date and time in a hand-in.txt's "Created" line, as written. */
 export function findCreatedText(content: Buffer): string | undefined {
   return /^Created (.{1,60}) with course version/m.exec(content.toString())?.[1];
