@@ -1,4 +1,5 @@
 import { close, constants, createReadStream, openSync, readSync, statSync } from 'node:fs';
+import { posix } from 'node:path';
 import { pipeline, type Readable, Transform } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { extract } from 'tar-stream';
@@ -50,6 +51,32 @@ export function readArchiveEntries(
   maxTarBytes: number = Infinity,
 ): AsyncGenerator<ArchiveEntry> {
   return kind === 'zip' ? readZipEntries(path) : readTarEntries(path, kind, maxTarBytes);
+}
+
+/**
+ * Like `readArchiveEntries`, but skips an entry that a later file would overwrite. Updating an
+ * archive, as `tar -u` does, appends the new version and leaves the old one in place.
+ */
+export async function* readLatestEntries(
+  ...archive: Parameters<typeof readArchiveEntries>
+): AsyncGenerator<ArchiveEntry> {
+  const getPath = ({ name }: ArchiveEntry) => posix.normalize(name.toString('latin1'));
+  const lastIndexes = new Map<string, number>();
+  let index = 0;
+  try {
+    for await (const entry of readArchiveEntries(...archive)) {
+      // If tar is given a path twice, it stores the second as a link to the first.
+      if (entry.kind === 'file') lastIndexes.set(getPath(entry), index);
+      index += 1;
+    }
+  } catch {
+    // The second pass throws the same error, after yielding the entries before it.
+  }
+  index = 0;
+  for await (const entry of readArchiveEntries(...archive)) {
+    if (index >= (lastIndexes.get(getPath(entry)) ?? 0)) yield entry;
+    index += 1;
+  }
 }
 
 /** Returns the number of entries that a zip archive declares, or 0 for a tar archive. */

@@ -9,7 +9,7 @@ import { encodePath } from '../file-name.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { chooseTime, type SourcedTime, toArchiveTime } from '../sourced-time.ts';
-import { type ArchiveEntry, readArchiveEntries } from './archive-entries.ts';
+import { type ArchiveEntry, readLatestEntries } from './archive-entries.ts';
 import { ArchivedRepositories, isGitFile } from './archived-repositories.ts';
 import { detectArchiveFormat, toDamagedArchiveError } from './detect-archive-format.ts';
 import { readGit } from './read-git.ts';
@@ -57,7 +57,7 @@ async function collectEntries(
   const times: (SourcedTime | null)[] = [];
   let bytes = 0;
   try {
-    for await (const entry of readArchiveEntries(path, kind, unpackedBytes)) {
+    for await (const entry of readLatestEntries(path, kind, unpackedBytes)) {
       const storedPath = offerEntry(entry, repositories.sink);
       if (storedPath === null) continue;
       bytes += entry.size;
