@@ -15,6 +15,8 @@ export function addFillOptions<Args extends unknown[], Options extends OptionVal
 }
 
 function parseMaxPoints(text: string): number {
+  if (/^[1-9]\d{0,2}(?:,\d{3}|\.\d\d0)$/.test(text))
+    throw new InvalidArgumentError('That is ambiguous. Write it like 1000 or 1.5.');
   const points = /^\d{1,6}(?:[.,]\d+)?$/.test(text) ? Number(text.replace(',', '.')) : 0;
   if (points > 0) return points;
   throw new InvalidArgumentError('Expected a number above 0, such as 100.');

@@ -1,5 +1,6 @@
 import { pluralize } from '../../text/words.ts';
 import { normalizeLetters } from '../common/normalize.ts';
+import { mayHaveThousands } from '../tables/numbers.ts';
 import type { Extension } from './late-policy.ts';
 
 /** Each unit's names (lowercase, without accents) and its length in hours. */
@@ -76,7 +77,8 @@ function sumAmounts(text: string, unit?: DurationUnit): FoundDuration | null {
     .replace(/^\+?\d+(?:[.,]\d+)?$/, unit ? `$& ${unit}` : '$&');
   const amounts = new Map<DurationUnit, number>();
   for (const { unit: matchedUnit, amount } of patterns)
-    rest = rest.replace(amount, (_, number: string) => {
+    rest = rest.replace(amount, (match, number: string) => {
+      if (mayHaveThousands(number)) return match;
       amounts.set(matchedUnit, Number(number.replace(',', '.')));
       return ' ';
     });

@@ -10,7 +10,12 @@ import {
   listPartialMatches,
 } from '../../tables/canvas-gradebook.ts';
 import { type CellChange, changeCells } from '../../tables/change-cells.ts';
-import { formatTableNumber, hasDecimalCommas, parseNumber } from '../../tables/numbers.ts';
+import {
+  formatTableNumber,
+  hasDecimalCommas,
+  parseMaximum,
+  parseNumber,
+} from '../../tables/numbers.ts';
 import { readTable, type Table } from '../../tables/table.ts';
 import { createExportResult, type ExportResult } from '../export-result.ts';
 import { getOutcome, listUngraded } from '../outcome.ts';
@@ -175,7 +180,7 @@ function isSimilarTitle(name: string, title: string): boolean {
 function getPointsPossible({ header, path, rows }: Table, column: number): number {
   const row = rows.find(({ cells }) => isPointsRow(cells));
   const text = row?.cells[column] ?? '';
-  const points = parseNumber(text);
+  const points = parseMaximum(text, `${path}, "Points Possible" for "${header[column]}"`);
   if (points > 0) return points;
   const problem = row
     ? `${path}, line ${row.line}: "${header[column]}" has ${JSON.stringify(text)} for "Points Possible"`

@@ -5,11 +5,11 @@ import { ClassInputError } from '../../common/class-input-error.ts';
 import { normalizeId } from '../../common/normalize.ts';
 import { addsTopic, isOtherWork, isPartOfTitle } from '../../tables/assignment-title.ts';
 import { findColumn } from '../../tables/column-kinds.ts';
-import { parseNumber } from '../../tables/numbers.ts';
+import { groupedNumber, parseMaximum } from '../../tables/numbers.ts';
 import { columnLetters } from '../../tables/sheet-xml.ts';
 import type { Table } from '../../tables/table.ts';
 
-const number = String.raw`(\d+(?:[.,]\d+)?)`;
+const number = String.raw`(${groupedNumber}|\d+(?:[.,]\d+)?)`;
 const unit = String.raw`(?:points?|pts?|p|marks|punkte|pkt|puntos|punti|punten|分|点)\.?`;
 // Matches the text before a maximum, such as `/` or `out of`, but not in `due 30/11` or
 // `part 1 of 2`.
@@ -133,9 +133,10 @@ export function findScaleLabel(cells: readonly string[]): string | undefined {
 /**
  * Lists every scale that the table states for a column: in its header, in a row such as "Points
  * possible", or in a column of maximum points. `learnerRows` are the indexes of the students' rows.
+ * Throws ClassInputError if a number is ambiguous.
  */
 export function listScales(
-  { header, rows }: Table,
+  { header, rows, path }: Table,
   column: number,
   learnerRows: ReadonlySet<number>,
   title: string,
@@ -164,9 +165,10 @@ export function listScales(
       source: `the column "${header[maxColumn]}"`,
     };
   });
+  const where = `${path}, column "${header[column]}"`;
   const stated = [...fromRows, ...fromColumn]
     .map(({ text, source }) => ({
-      outOf: parseNumber(onlyPoints.exec(normalizeId(text))?.[1] ?? ''),
+      outOf: parseMaximum(onlyPoints.exec(normalizeId(text))?.[1] ?? '', where),
       source,
     }))
     .filter(({ outOf }) => outOf > 0);
@@ -174,7 +176,7 @@ export function listScales(
   const captures = (stated.length > 0 ? scalePatterns.slice(0, -1) : scalePatterns).map(
     (pattern) => pattern.exec(name)?.[1],
   );
-  const outOf = percent.test(name) ? 100 : parseNumber(captures.find(Boolean) ?? '');
+  const outOf = percent.test(name) ? 100 : parseMaximum(captures.find(Boolean) ?? '', where);
   return outOf > 0 ? [{ outOf, source: 'its name' }, ...stated] : stated;
 }
 

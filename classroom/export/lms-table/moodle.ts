@@ -7,7 +7,12 @@ import { words } from '../../pages/wording.ts';
 import { type CellChange, changeCells } from '../../tables/change-cells.ts';
 import { findColumn } from '../../tables/column-kinds.ts';
 import { formatCsv } from '../../tables/format-csv.ts';
-import { formatTableNumber, hasDecimalCommas, parseNumber } from '../../tables/numbers.ts';
+import {
+  formatTableNumber,
+  hasDecimalCommas,
+  parseMaximum,
+  parseNumber,
+} from '../../tables/numbers.ts';
 import { readTable, type Table } from '../../tables/table.ts';
 import { createExportResult, type ExportResult } from '../export-result.ts';
 import { formatGradeNotes, getGradeNotes, type LineNotes } from '../notes.ts';
@@ -136,7 +141,7 @@ function findColumns({ header, path }: Table) {
 }
 
 function parseMaxGrade(text: string, where: string): number {
-  const points = parseNumber(text);
+  const points = parseMaximum(text, where);
   if (points > 0) return points;
   throw new ClassInputError(
     `${where}: the maximum grade is ${JSON.stringify(text)}, so the scale of the grades is unknown.`,
