@@ -90,7 +90,7 @@ export function listMissing(
 
 /** Explains why the files that match an exercise can't be graded. */
 function describeExerciseProblem(
-  { name, matches, otherBranches }: LoadedAttempt,
+  { name, contents, matches, otherBranches }: LoadedAttempt,
   id: string,
 ): string[] {
   const files = matches.ambiguous.get(id);
@@ -98,13 +98,17 @@ function describeExerciseProblem(
   const branch = otherBranches.get(id);
   if (branch && !branch.exercises)
     return [
-      `The work on ${id} may be on the branch "${branch.name}", which can't be read. Check out that branch, or clone the repository again without --filter.`,
+      `The work on ${id} may be on the branch "${branch.name}", which can't be read. Clone the repository again without --filter.`,
     ];
   if (branch?.name === 'HEAD')
     return [`${id} is in the repository's last commit, but missing from its working tree.`];
+  const branches = contents.branches.flatMap((one) =>
+    one.exercises?.includes(id) ? one.name : [],
+  );
+  // A template's branches are in every repository, and one of them may have the solution.
   if (branch)
     return [
-      `The work on ${id} is only on the branch "${branch.name}". Check out that branch or merge it.`,
+      `There is code for ${id} only on the branch ${formatQuotedList(branches, 'and')}, but the course can't tell who wrote it. Check out a branch only if it's the student's own work. Otherwise, set the points with \`class override\`.`,
     ];
   if (invalid) return [`"${invalid.path}" can't be graded as ${id}: ${invalid.reason}.`];
   if (!files) return [];
