@@ -1,4 +1,4 @@
-import { exportFormats } from '../../../classroom/index.ts';
+import { exportFormats, formatOutOption } from '../../../classroom/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
@@ -11,6 +11,7 @@ import {
   resolveExportFormat,
   writeOutput,
 } from './export-options.ts';
+import { logStatus } from './log-status.ts';
 
 /** The options of `course class export`. */
 export interface ClassExportOptions extends OutputOptions {
@@ -36,6 +37,11 @@ export async function classExport(options: ClassExportOptions): Promise<ExitCode
     writeOutput(options, exported.data);
     for (const remark of exported.remarks)
       printText(`${escapeControlChars(remark)}\n`, process.stderr);
+    // A command that was killed may have saved new points, but not the pages that show them.
+    if (!(await course.snapshotPages()).isCurrent())
+      logStatus(
+        `The feedback pages may not show these grades. Before you share them, run: npx course class report ${formatOutOption(options.out)}`,
+      );
     return exported.complete ? exitCode.success : exitCode.notPassed;
   });
 }
