@@ -1,8 +1,10 @@
 import { groupBy } from '../../../platform/index.ts';
 import { stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import { ClassInputError } from '../../common/class-input-error.ts';
+import { formatNameList } from '../../common/format-name-list.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { isSomeoneElse } from '../../store/known-names.ts';
+import { isTestStudent } from '../../tables/canvas-gradebook.ts';
 import {
   type ColumnKind,
   findColumn,
@@ -87,8 +89,24 @@ export function matchLearners(
     unmatched: rows
       .filter((row) => !hasOneRow(row))
       .map((row) => ({ row, obstacle: explain(row) })),
-    remarks: byId.length > 0 ? [] : [byNameOnly],
+    remarks: [
+      ...(byId.length > 0 ? [] : [byNameOnly]),
+      ...describeMissingRoster(rows, free, table),
+    ],
   };
+}
+
+/** Without a roster, the class only has the students who uploaded something themselves. */
+function describeMissingRoster(
+  rows: readonly GradebookRow[],
+  free: readonly Listing[],
+  { header }: Table,
+): string[] {
+  const names = free.flatMap(({ name }) => (isTestStudent([name], header) ? [] : name || []));
+  if (names.length === 0 || rows.some(({ learner }) => learner.inRoster)) return [];
+  return [
+    `These students get no grade, because the class has no roster: ${formatNameList(names)}. To include teammates and those who submitted nothing, run \`class grade\` again with --roster.`,
+  ];
 }
 
 function readListings({ header, rows }: Table): Listing[] {
