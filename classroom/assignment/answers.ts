@@ -132,9 +132,8 @@ export class Answers {
       if (key !== undefined) this.#use(subject, answer).matched.add(key);
       return key !== undefined;
     });
-    const general = [this.getText(subject), this.#getWildcard()].filter(
-      (answer) => answer !== undefined,
-    );
+    const wildcard = !choices || 'ignore' in choices ? this.#getWildcard() : undefined;
+    const general = [this.getText(subject), wildcard].filter((answer) => answer !== undefined);
     return [...listed.reverse(), ...general].map((answer, index) => {
       const meaning = valueListPattern.exec(answer)?.[1] ?? answer;
       return {

@@ -46,6 +46,8 @@ export interface RosterLearner {
   readonly aliases?: readonly string[];
   /** The cells that no parser used and that might affect a grade, by column. */
   readonly unparsedCells?: Readonly<Record<string, string>>;
+  /** The folder of another week that used the same cell, by field or unparsed column. */
+  readonly repeatedCells?: Readonly<Record<string, string>>;
   readonly rosterNotes?: readonly RosterNote[];
 }
 

@@ -1,4 +1,5 @@
 import type { Extension } from '../assignment/late-policy.ts';
+import { withSource } from '../assignment/roster-learner.ts';
 import type { ManualExtension } from '../store/adjustments.ts';
 import type { ClassSubmissions } from './class-submissions.ts';
 
@@ -23,7 +24,9 @@ export function applyManualExtensions(
   extensions?: ManualExtensions,
 ): ClassSubmissions {
   const learners = discovered.learners.map((learner) => {
-    return { ...learner, person: withExtension(learner.person, extensions) };
+    const { extension } = extensions?.get(learner.person.id) ?? {};
+    if (extension === undefined) return learner;
+    return { ...learner, person: withSource(learner.person, '`class extend`', { extension }) };
   });
   return { ...discovered, learners };
 }

@@ -18,6 +18,7 @@ import { areNumbered, numberedNamesQuestion } from '../discovery/numbered-attemp
 import { askAboutTeamFolders } from '../discovery/team-folders.ts';
 import { isDefinitelyNewer } from '../discovery/upload-order.ts';
 import type { Question } from '../store/questions.ts';
+import { askAboutRepeatedCells } from '../unparsed/ask-about-repeated-cells.ts';
 import { askAboutTimeZones } from '../unparsed/ask-about-time-zones.ts';
 import { askAboutUngradedFiles } from '../unparsed/ask-about-ungraded-files.ts';
 import { askAboutValues } from '../unparsed/ask-about-values.ts';
@@ -41,6 +42,7 @@ export function listQuestions(discovered: ClassSubmissions, assignment: Assignme
     ...askAboutPermissions(discovered, assignment),
     ...groupQuestions,
     ...askAboutValues(discovered, assignment),
+    ...askAboutRepeatedCells(discovered, assignment),
     ...askAboutEarlyExtensions(discovered, assignment),
     ...askAboutTeamFolders(discovered.learners, exercises),
     ...askAboutOwners(discovered, exercises),

@@ -117,7 +117,7 @@ export async function findRosterChanges(
 }
 
 /** Finds a student in another version of the roster, by the first identifier that's unique there. */
-function createFinder(
+export function createFinder(
   roster: readonly RosterLearner[],
 ): (learner: RosterLearner) => RosterLearner | undefined {
   const listKeys = ({ id, logins = [] }: RosterLearner) => [

@@ -10,6 +10,7 @@ import { olderClassError } from '../store/migration/unsaved-setup.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
 import { readWeekInputs } from './graded-inputs.ts';
 import { readSavedCopy } from './input-files.ts';
+import { markRepeatedCells } from './repeated-cells.ts';
 import { readCurrentRoster, readSavedRoster } from './saved-roster.ts';
 import { findGradedFolder } from './submissions.ts';
 
@@ -41,10 +42,16 @@ export async function readSavedInputs(
   const dir = findGradedFolder(setup);
   // An unreadable folder must stop the command before it adds anything.
   await readdir(dir).catch((error) => tolerate('missing', error));
+  const week = { out, createdMs: inputs.createdMs, assignment, answers };
   return {
     dir,
     excludedPaths: [out, setup.roster?.path ?? out, setup.assignment?.path ?? out],
-    roster: setup.roster && (await readSavedRoster(inputs, answers, versions)),
+    roster:
+      setup.roster &&
+      (await markRepeatedCells(await readSavedRoster(inputs, answers, versions), {
+        ...week,
+        rosterPath: setup.roster.path,
+      })),
     groups: await data.facts.get('groups'),
     trees: join(out, 'submissions'),
     assignment,
