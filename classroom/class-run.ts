@@ -43,6 +43,7 @@ import { assertNoLostWork } from './setup/lost-work.ts';
 import { assertNoAssignmentNamed, describeMissingAssignment } from './setup/missing-assignment.ts';
 import { omitNewerExercises } from './setup/newer-exercises.ts';
 import { loadPreviousRun, type PreviousRun } from './setup/previous-run.ts';
+import { markRepeatedCells } from './setup/repeated-cells.ts';
 import {
   askAboutRoster,
   assertNotRefilled,
@@ -254,6 +255,13 @@ export class ClassRun {
       this.#roster = file.trimmed
         ? await readSavedRoster({ setup: this.#savedSetup!, rules: this.assignment }, this.#answers)
         : await readRoster(file, this.assignment, this.#answers);
+      this.#roster = await markRepeatedCells(this.#roster, {
+        ...this.request,
+        createdMs: this.previous?.inputs?.createdMs,
+        rosterPath: file.path,
+        assignment: this.assignment,
+        answers: this.#answers,
+      });
     };
     await this.#findSubmissions();
     await readAssignmentAndRoster();
