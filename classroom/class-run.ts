@@ -209,7 +209,7 @@ export class ClassRun {
         group: teams.get(one.id),
       }));
       if (!preview) {
-        requests = resolveEarlyRequests(out, learners, this.assignment);
+        requests = resolveEarlyRequests(out, learners, this.assignment, this.#roster !== null);
         await this.#checkEarlierWork(found);
       }
       return this.#toSetup(found);

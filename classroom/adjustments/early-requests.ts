@@ -79,17 +79,23 @@ export function resolveEarlyRequests(
   out: string,
   learners: readonly LearnerNames[],
   rules: DateRules,
+  hasRoster: boolean,
 ): ResolvedRequest[] {
   return readRequests(out).map((request) => {
     try {
+      if (request.team && !hasRoster && !learners.some(({ group }) => group))
+        throw new ClassInputError('The class has no teams.', '');
       return resolveRequest(request, learners, rules);
     } catch (error) {
       if (!(error instanceof ClassInputError)) throw error;
       const name = `${quoteShellArg(request.learner)}${request.team ? ' --team' : ''}`;
       const undo = request.extension === null ? `excuse ${name} --undo` : `extend ${name} none`;
+      const advice = hasRoster
+        ? 'If the roster or the deadline is wrong, correct it. Otherwise, take this back'
+        : 'This run has no roster. If you have one, add --roster FILE. Otherwise, take this back';
       throw new ClassInputError(
         `Can't apply what you entered before grading (${describe(request)}). ${error.message}`,
-        `Take it back, and enter it again if it still applies:\n  npx course class ${undo} --out ${quoteShellArg(shortenPath(out))}`,
+        `${advice}, and enter it again if it still applies:\n  npx course class ${undo} --out ${quoteShellArg(shortenPath(out))}`,
       );
     }
   });
