@@ -2,7 +2,6 @@ import { type Answers, formatAnswerInstructions } from '../assignment/answers.ts
 import { formatIdentity, type Identity, type Owner, type Rosters } from '../assignment/identity.ts';
 import { formatNameList } from '../common/format-name-list.ts';
 import type { KnownUploads, LearnerSubmissions } from '../discovery/class-submissions.ts';
-import { formatLearner } from '../discovery/format-learner.ts';
 import { findOwner } from '../people/find-owner.ts';
 import type { WeakLink } from '../people/link-people.ts';
 import { getSubject, RosterHistory } from '../people/roster-history.ts';
@@ -10,6 +9,7 @@ import { describeDoubt, describeWeakLinks, listChoices } from '../people/wording
 import type { ClassData } from '../store/class-data.ts';
 import type { Question } from '../store/questions.ts';
 import type { Findings } from './findings.ts';
+import { askAboutLateJoiners } from './late-joiners.ts';
 
 /** Who each adjustment was made for, by table and position. The log is append-only. */
 type Owners = Readonly<Record<string, readonly Owner[]>>;
@@ -48,7 +48,7 @@ export class RosterChange {
   constructor(
     stored: StoredPeople | undefined,
     roster: readonly Identity[] | null,
-    answers?: Answers,
+    private readonly answers?: Answers,
   ) {
     this.#stored = stored ?? {
       rosters: [],
@@ -120,18 +120,23 @@ export class RosterChange {
     }
     const leftWork = withWork.filter((owner) => this.#hasLeft(owner));
     for (const { roster, id } of leftWork) adjusted.add(this.history.find(roster, id)!);
-    const joined = this.#listJoinedWithoutWork();
     const notes = [
       ...describeWeakLinks(this.#listUnreportedLinks(), getSubject),
-      joined.length > 0 &&
-        `These students are new in the roster and submitted nothing: ${formatNameList(joined.map(formatLearner))}. If they joined after this assignment, use \`class excuse\` so that they don't get a zero.`,
       leftWork.length > 0 &&
         `The earlier work of these students doesn't count while they aren't on the roster: ${formatNameList(leftWork.map(formatIdentity))}.`,
       moved.size > 0 && `Your adjustments followed these students: ${formatNameList([...moved])}.`,
       unused.size > 0 &&
         `Your adjustments for these students don't count while they aren't in the class: ${[...unused].join(', ')}. If one is listed under another name and id, see "Roster changes" in docs/term.md.`,
     ].filter((note) => note !== false);
-    const questions = [...this.#listQuestions(adjusted, exercises), ...findings.questions];
+    const doubts = this.#listQuestions(adjusted, exercises);
+    const known = this.#learners.filter(
+      ({ person }) => !doubts.some(({ learners }) => learners.includes(person.id)),
+    );
+    const questions = [
+      ...doubts,
+      ...askAboutLateJoiners(known, this.history, exercises, this.answers),
+      ...findings.questions,
+    ];
     return { ...findings, questions, notes: [...findings.notes, ...notes] };
   }
 
@@ -160,15 +165,6 @@ export class RosterChange {
     const newRows = this.history.rosters[this.#stored.rosters.length] ?? [];
     return this.history.people.weakLinks.filter(
       ({ later, reason }) => reason === 'earlier name' || newRows.includes(later),
-    );
-  }
-
-  /** One roster often serves the whole term, so regrading an early week picks up later arrivals. */
-  #listJoinedWithoutWork(): LearnerSubmissions[] {
-    if (!this.#stored.rosters.at(-1)?.length) return [];
-    const known = new Set([...this.#stored.previous.keys()].map((id) => this.getCurrentId(id)));
-    return this.#learners.filter(
-      ({ person, attempts }) => attempts.length === 0 && !person.excused && !known.has(person.id),
     );
   }
 
