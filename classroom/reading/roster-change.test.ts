@@ -100,7 +100,7 @@ it("keeps a leaver's points from the next holder of their id, and restores them"
   expect(await enroll([ada, zoe])).toMatchObject({ totals: { 1002: 0 }, questions: [{}] });
   expect(await enroll([ada, zoe, '1003,Ben Ott,ben@x'])).toMatchObject({
     totals: { 1002: 0, 1003: 3 },
-    questions: [],
+    questions: [{ subject: 'new students', learners: ['1002'] }],
   });
 });
 
@@ -149,7 +149,7 @@ it("asks before a row number's next holder inherits points, and takes a short an
   });
   expect(await answer({ 'student Wang Lei (4)': 'new' })).toMatchObject({
     totals: { 4: 0 },
-    questions: [],
+    questions: [{ subject: 'new students' }],
   });
 });
 

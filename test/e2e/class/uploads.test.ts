@@ -252,11 +252,11 @@ describe('class add', () => {
     expect((await grade()).text).not.toContain(note);
   });
 
-  it('leaves a student who has joined since to the next regrade, which points out the zero', async () => {
+  it('leaves a student who has joined since to the next regrade, which asks about the zero', async () => {
     await grade(await download(11, bad, 9));
     writeRoster('id,name\n1001,Ada Abel\n1002,Ben Berg');
     await check(add('warm-up.ts', 10), '10, exit 0');
-    expect(await check(grade(), '10 0, exit 0')).toContain(
+    expect(await check(grade(), '10 , exit 1')).toContain(
       'new in the roster and submitted nothing: Ben Berg (1002).',
     );
   });

@@ -115,7 +115,8 @@ describe('grading a week again', () => {
     writeFiles(root, { 'roster.csv': withJoiner });
     cpSync(join(root, 'in'), join(root, 'again'), { recursive: true });
     await runIn('results/week-01-kim', 'grade', 'again');
-    expect((await run('grade')).out).toContain('Jo Lee (1003): no grade -> 0 of 10');
+    const { out } = await run('grade', '--answer', 'new students=zero');
+    expect(out).toContain('Jo Lee (1003): no grade -> 0 of 10');
     writeFiles(root, { 'roster.csv': roster });
     expect((await run('grade')).out).toContain('Jo Lee (1003): 0 of 10 -> no grade');
   });
@@ -143,7 +144,7 @@ describe('grading a week again', () => {
     writeFiles(root, { 'roster.csv': withJoiner.replace('11-22', '11-21') });
     expect((await run('grade')).code).toBe(2);
     await run('grade', '--answer', 'roster=current');
-    expect(await getTotals()).toEqual([9, 0, 0]);
+    expect(await getTotals()).toEqual([9, 0, null]);
   }
 
   it('asks about a roster that a later week was graded with', () => checkReusedRoster());

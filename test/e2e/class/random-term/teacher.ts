@@ -181,6 +181,11 @@ export class Teacher {
   async #followAdvice(week: Week, text: string): Promise<string[]> {
     const links = [...this.confirmSamePeople(text), ...this.#assignEntries(week, text)];
     if (links.length > 0) return links;
+    // A student's extra days last all term. Those who joined later are excused afterwards.
+    const standing = /--answer '(repeated extension=term:[^']*|new students=zero:[^']*)'/.exec(
+      text,
+    );
+    if (standing) return ['--answer', standing[1]!];
     if (await this.#rescalePoints(week, text)) return [];
     if (text.includes('--groups teams')) return ['--groups', 'teams'];
     const patient = this.students.find(({ hasDoctorsNote }) => hasDoctorsNote)!;
