@@ -45,6 +45,7 @@ import { assertNoLostWork } from './setup/lost-work.ts';
 import { assertNoAssignmentNamed, describeMissingAssignment } from './setup/missing-assignment.ts';
 import { omitNewerExercises } from './setup/newer-exercises.ts';
 import { loadPreviousRun, type PreviousRun } from './setup/previous-run.ts';
+import { markRepeatedCells } from './setup/repeated-cells.ts';
 import {
   askAboutRoster,
   assertNotRefilled,
@@ -207,7 +208,7 @@ export class ClassRun {
         group: teams.get(one.id),
       }));
       if (!preview) {
-        requests = resolveEarlyRequests(out, learners, this.assignment);
+        requests = resolveEarlyRequests(out, learners, this.assignment, this.#roster !== null);
         await this.#checkEarlierWork(found);
       }
       return this.#toSetup(found);
@@ -253,6 +254,13 @@ export class ClassRun {
       this.#roster = file.trimmed
         ? await readSavedRoster({ setup: this.#savedSetup!, rules: this.assignment }, this.#answers)
         : await readRoster(file, this.assignment, this.#answers);
+      this.#roster = await markRepeatedCells(this.#roster, {
+        ...this.request,
+        createdMs: this.previous?.inputs?.createdMs,
+        rosterPath: file.path,
+        assignment: this.assignment,
+        answers: this.#answers,
+      });
     };
     await this.#findSubmissions();
     await readAssignmentAndRoster();
