@@ -208,7 +208,13 @@ export class ClassRun {
         group: teams.get(one.id),
       }));
       if (!preview) {
-        requests = resolveEarlyRequests(out, learners, this.assignment, this.#roster !== null);
+        const entries = found.learners.flatMap(({ entry }) => entry ?? []);
+        const hasTeams =
+          new Set(entries).size < entries.length || learners.some(({ group }) => group);
+        requests = resolveEarlyRequests(out, learners, this.assignment, {
+          hasRoster: this.#roster !== null,
+          hasTeams,
+        });
         await this.#checkEarlierWork(found);
       }
       return this.#toSetup(found);

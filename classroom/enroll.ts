@@ -147,7 +147,9 @@ export async function saveQuestions(
 ): Promise<void> {
   const before = await data.facts.get('questions');
   const decisions = (await data.adjustments.list('decisions')).length;
-  await data.facts.set('questions', toStoredQuestions(questions, before, decisions));
+  // The gradebook derives that one, because marks and merges change it too.
+  const stored = questions.filter(({ about }) => about !== 'authors');
+  await data.facts.set('questions', toStoredQuestions(stored, before, decisions));
 }
 
 /**

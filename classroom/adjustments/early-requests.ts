@@ -94,11 +94,11 @@ export function resolveEarlyRequests(
   out: string,
   learners: readonly LearnerNames[],
   rules: DateRules,
-  hasRoster: boolean,
+  { hasRoster, hasTeams }: { readonly hasRoster: boolean; readonly hasTeams: boolean },
 ): ResolvedRequest[] {
   return readRequests(out).map((request) => {
     try {
-      if (request.team && !hasRoster && !learners.some(({ group }) => group))
+      if (request.team && !hasRoster && !hasTeams)
         throw new ClassInputError('The class has no teams.', '');
       return resolveRequest(request, learners, rules);
     } catch (error) {

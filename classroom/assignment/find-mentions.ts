@@ -125,6 +125,9 @@ export function listSigners(index: RosterIndex, signature: string): RosterLearne
     normalizeId(signature)
       .split(/\s*(?:[,;&+]|\band\b)\s*/)
       .includes(text);
-  const signers = certain.filter((one) => one.kind !== 'word' || isAlone(one));
+  // Next to a name, an id is about the same student, even if it's mistyped.
+  const names = certain.filter(({ kind }) => kind === 'name');
+  const signers =
+    names.length > 0 ? names : certain.filter((one) => one.kind !== 'word' || isAlone(one));
   return [...new Set(signers.flatMap(({ learners }) => [...learners]))];
 }

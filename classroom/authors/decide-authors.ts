@@ -18,6 +18,8 @@ export interface TeamContext {
   readonly regrouped: ReadonlySet<string>;
   /** The students whose group may not be a team, because `--groups` is missing. */
   readonly unconfirmed: ReadonlySet<string>;
+  /** Those of their groups that don't count as teams even for an upload that's named after them. */
+  readonly sectionLike: ReadonlySet<string>;
   /** This run's `--answer roster=…`. */
   readonly rosterAnswer?: string | undefined;
 }
@@ -62,9 +64,10 @@ export function recallEvidence(upload: Authorship, teams: RosterTeams): AuthorEv
 /** Returns whether an upload only reaches its sender's group if the teacher says that it's a team. */
 export function needsGroups(
   upload: Pick<Authorship, 'senders' | 'team'>,
-  { teams, unconfirmed }: Pick<TeamContext, 'teams' | 'unconfirmed'>,
+  { teams, unconfirmed, sectionLike }: TeamContext,
 ): boolean {
-  const { senders } = upload;
+  const { senders, team } = upload;
+  if (senders.length === 0) return sectionLike.has(team);
   return (
     senders.some((id) => unconfirmed.has(id)) && !teams.areSame(senders, teams.listAuthors(upload))
   );

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { createContents } from '../intake/ingest-attempt.ts';
+import type { Authorship } from '../store/authorship.ts';
 import type { UploadRecord } from '../times/upload-record.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 import { mergeEarlierUploads } from './earlier-uploads.ts';
@@ -29,12 +30,13 @@ it.each<[string, Partial<UploadRecord>, boolean]>([
     {
       version: 1 as const,
       id: 'ada',
-      uploads: [{ ...stored, key, name: 'ada.zip', evidence: {} } as UploadRecord],
+      uploads: [{ ...stored, id: 'first', key, name: 'ada.zip', evidence: {} } as UploadRecord],
     },
   ];
+  const authors = [{ id: 'first', authors: ['ada'], senders: ['ada'] } as unknown as Authorship];
   const history = { learners, additions: [], additionLog: [], trees: '' };
   const [merged] = await mergeEarlierUploads(
-    [learner],
+    { learners: [learner], authors },
     { dueMs: null, exercises: [] },
     { history, catalog: [] },
   );

@@ -167,10 +167,10 @@ describe('a student with several uploads', () => {
 describe('roster groups', () => {
   const roster = ['id,Group', 'ada,A', 'ben,A', 'cem,A'];
 
-  it('share identical work, but a member who submitted nothing waits for an answer', async () => {
+  it('share even identical work only after an answer', async () => {
     await writeUploads(['ada/a.zip', 'ours', 17], ['ben/a.zip', 'ours', 19]);
     await enroll(roster);
-    expect(await listGraded()).toEqual(['ours', 'ours', 'asked']);
+    expect(await listGraded()).toEqual(['asked', 'asked', 'asked']);
     await enroll(roster, 'teams');
     expect([await listGraded(), await listQuestionTopics()]).toEqual([
       ['ours', 'ours', 'ours'],
@@ -178,19 +178,19 @@ describe('roster groups', () => {
     ]);
   });
 
-  it('count as teams without a question if most students have no group', async () => {
+  it('raise a question even if most students have no group', async () => {
     await writeUploads(['ada/a.zip', 'ours', 17]);
     await enroll('id,group ada,A ben,A cem, dan, eva,'.split(' '));
-    expect([(await listGraded())[1], await listQuestionTopics()]).toEqual(['ours', []]);
+    expect([(await listGraded())[1], await listQuestionTopics()]).toEqual(['asked', ['groups']]);
   });
 
   it.each([
-    ['the entries are named after them', ['Red', 'Blue']],
-    ['three of them each submitted once', ['ada', 'cem', 'eva']],
-  ])('count as teams without a question if %s', async (_, entries) => {
+    ['count as teams if the entries are named after them', ['Red', 'Blue'], ['Red', []]],
+    ['raise a question although each submitted once', ['ada', 'cem', 'eva'], ['asked', ['groups']]],
+  ])('%s', async (_, entries, expected) => {
     await writeUploads(...entries.map((name): Upload => [`${name}/a.zip`, name, 17]));
     await enroll('id,group ada,Red ben,Red cem,Blue dan,Blue eva,Tan fay,Tan'.split(' '));
-    expect([(await listGraded())[1], await listQuestionTopics()]).toEqual([entries[0], []]);
+    expect([(await listGraded())[1], await listQuestionTopics()]).toEqual(expected);
   });
 
   it.each([

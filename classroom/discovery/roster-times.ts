@@ -1,7 +1,7 @@
 // A roster has one time per student. This file decides which upload that time belongs to, so that
 // new work never inherits it.
 
-import { groupBy } from '../../platform/index.ts';
+import { addToGroup } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { isSameZone } from '../assignment/time-zone.ts';
@@ -36,7 +36,10 @@ export function assignRosterTimes(
   assignment: Assignment,
   answers: Answers,
 ): LearnerSubmissions[] {
-  const byUpload = groupBy(learners, ({ attempts }) => attempts.at(-1)?.id);
+  const byUpload = new Map<string | undefined, LearnerSubmissions[]>();
+  for (const learner of learners) {
+    for (const { id } of learner.attempts) addToGroup(byUpload, id, learner);
+  }
   const hasTeamTime = ({ attempts }: LearnerSubmissions): boolean => {
     const authors = attempts.length > 0 ? byUpload.get(attempts.at(-1)!.id)! : [];
     const times = authors.flatMap(({ person }) => person.submittedMs ?? []);

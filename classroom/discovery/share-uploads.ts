@@ -3,6 +3,7 @@
 import { addToGroup, groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { mentions } from '../assignment/vocabulary.ts';
 import type { AuthorAnswer } from '../authors/author-answers.ts';
 import { applyAuthorAnswers } from '../authors/author-answers.ts';
 import type { FoundUpload } from '../authors/author-log.ts';
@@ -27,6 +28,7 @@ import type {
 } from './class-submissions.ts';
 import type { AttemptUploads } from './read-uploads.ts';
 import { isEmpty, sortAttempts } from './sort-attempts.ts';
+import { thresholds } from './thresholds.ts';
 import { getUploadKey } from './upload-history.ts';
 
 /** What a class has stored about authors, under this run's student ids. */
@@ -78,12 +80,17 @@ export function listKnownAuthors(
       log.findUnmatched(toFound(one)),
     );
     const authors = records.map((one) =>
-      one?.decidedBy ? one.authors.filter((id) => ids.has(id)) : [],
+      one && isSettledAndShared(one) ? one.authors.filter((id) => ids.has(id)) : [],
     );
     if (authors.length > 0 && authors.every(({ length }) => length > 0))
       known.set(submission, authors.flat());
   }
   return known;
+}
+
+/** One student's own work goes with whomever it matches. */
+function isSettledAndShared({ decidedBy, team, authors }: Authorship): boolean {
+  return decidedBy === 'answer' || (decidedBy !== null && (team !== '' || authors.length > 1));
 }
 
 /** Decides the authors of every upload, and returns the students with their attempts. */
@@ -114,9 +121,12 @@ export function shareUploads(
     for (const id of new Set(listUploads(submission, download.getUploads).flatMap(getAuthors)))
       addToGroup(written, id, submission);
   }
-  const shared = learners.map((learner): LearnerSubmissions => {
+  const authorsOfWork = learners.map((learner): LearnerSubmissions => {
     const { id } = learner.person;
-    const submissions = [...new Set([...learner.submissions, ...(written.get(id) ?? [])])];
+    const others = (written.get(id) ?? []).filter((one) => !learner.submissions.includes(one));
+    // Teammates must have their uploads in the same order.
+    const shared = others.length > 0 ? written.get(id)! : [];
+    const submissions = [...new Set([...shared, ...learner.submissions])];
     const found = submissions.flatMap(({ attempts }) => attempts.map(download.getUploads));
     const authored = found.flatMap((attempt) => {
       const uploads = attempt.uploads.filter((one) => getAuthors(one).includes(id));
@@ -124,7 +134,6 @@ export function shareUploads(
         ? { ...attempt, uploads: uploads.map((one) => ({ ...one, id: ids.get(one)! })) }
         : [];
     });
-    const others = submissions.filter((one) => !learner.submissions.includes(one));
     const matchReasons = [
       ...learner.matchReasons,
       ...others.map(({ names }) => `${names[0]}: they're one of its authors`),
@@ -134,7 +143,7 @@ export function shareUploads(
     const attempts = sortAttempts(authored, author);
     return { ...author, attempts, sideFiles: found.flatMap(({ sideFiles }) => sideFiles) };
   });
-  return { learners: shared, authors };
+  return { learners: authorsOfWork, authors };
 }
 
 export function createTeamContext(
@@ -147,10 +156,13 @@ export function createTeamContext(
   );
   const people = groups ? [] : learners.map(({ person }) => person);
   const unconfirmed = people.filter(({ group, team }) => group && team !== 'by-answer');
+  const isLikeSection = (group: string): boolean =>
+    mentions(group, 'section', 'lab') || teams.listMembers(group).length > thresholds.maxTeamSize;
   return {
     teams,
     regrouped: teams.listRegrouped(history.teams),
     unconfirmed: new Set(unconfirmed.map(({ id }) => id)),
+    sectionLike: new Set(unconfirmed.map(({ group }) => group).filter(isLikeSection)),
     rosterAnswer,
   };
 }

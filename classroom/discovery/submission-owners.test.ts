@@ -41,13 +41,14 @@ interface Options {
   readonly hasRoster?: boolean;
   readonly answers?: Record<string, string>;
   readonly groups?: GroupMeaning;
+  readonly authorAnswers?: [string, string][];
 }
 
 /**
  * Enrolls the class. `graded` has each row's id and graded file content, with `0` for no submission
  * and `?` for no grade.
  */
-async function enroll({ hasRoster = true, answers, groups }: Options = {}) {
+async function enroll({ hasRoster = true, answers, groups, authorAnswers }: Options = {}) {
   const findings = await course.enroll(
     dir,
     parseAssignment(rules, 'a.json', catalog),
@@ -55,6 +56,7 @@ async function enroll({ hasRoster = true, answers, groups }: Options = {}) {
     [],
     groups,
     new Answers(answers),
+    { authorAnswers },
   );
   const { rows } = await course.gradebook();
   const graded = await Promise.all(
@@ -225,7 +227,7 @@ describe('a student with only stubs', () => {
   it("gets no zero if a classmate's work names them", async () => {
     writePaths(['ben/lease.ts=// By Ada Abel and Ben Brandt']);
     expect(await getAda()).toBe('ada:?');
-    expect(await getAda({ answers: { 'names in hand-ins': 'partner' } })).toContain('By Ada');
+    expect(await getAda({ authorAnswers: [['ben', 'named']] })).toContain('By Ada');
   });
 });
 

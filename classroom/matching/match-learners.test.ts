@@ -209,11 +209,11 @@ it("doesn't reuse a roster id for an unknown owner, even if that student has ano
   expect(Object.keys(summary)).toEqual(['ann', 'unknown ann (ann)']);
 });
 
-it("shares members' submissions, and those under the group's name, with the whole group", () => {
+it("matches a group's name to all its members, and a member's name to that member", () => {
   const roster = ['id,name,group', '1,Ann Example,Group A', '2,Ben Muster,Group A', '3,Cy Doe,'];
   const entries = ['Group A_17_assignsubmission_file_', '2', '3'];
   expect(summarize(entries, ...roster)).toEqual({
-    1: 'Group A_17_assignsubmission_file_, 2',
+    1: 'Group A_17_assignsubmission_file_',
     2: 'Group A_17_assignsubmission_file_, 2',
     3: '3',
   });

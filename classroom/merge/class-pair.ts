@@ -69,6 +69,7 @@ function listNewUploads({ mine, theirs, ids }: ClassPair): Authorship[] {
     teams,
     regrouped: teams.listRegrouped(theirTeams),
     unconfirmed: new Set<string>(),
+    sectionLike: new Set<string>(),
   };
   return theirs.authors
     .filter(({ id }) => needed.has(id))

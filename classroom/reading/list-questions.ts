@@ -1,6 +1,7 @@
 import { quoteShellArg } from '../../platform/index.ts';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import { askAboutAuthors } from '../authors/ask-about-authors.ts';
 import { formatNameList } from '../common/format-name-list.ts';
 import { askAboutGroups } from '../discovery/ask-about-groups.ts';
 import { askAboutOwners } from '../discovery/ask-about-owners.ts';
@@ -40,6 +41,15 @@ export function listQuestions(discovered: ClassSubmissions, assignment: Assignme
   return [
     ...askAboutPermissions(discovered, assignment),
     ...groupQuestions,
+    ...askAboutAuthors({
+      uploads: discovered.authors,
+      learners: discovered.learners.map(({ person, inRoster }) => ({ ...person, inRoster })),
+      attempted: new Set(
+        discovered.learners.flatMap(({ attempts }) => attempts.map(({ id }) => id!)),
+      ),
+      changes: new Map(),
+      exercises,
+    }),
     ...askAboutValues(discovered, assignment),
     ...askAboutRepeatedCells(discovered, assignment),
     ...askAboutEarlyExtensions(discovered, assignment),

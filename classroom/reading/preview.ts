@@ -1,7 +1,6 @@
 import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { type AssignmentTimeZones, formatDateTime } from '../assignment/format-date-time.ts';
-import { askAboutAuthors } from '../authors/ask-about-authors.ts';
 import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
 import { listUploadTimes } from '../discovery/class-submissions.ts';
 import { findExerciseFiles } from '../discovery/find-exercise-files.ts';
@@ -28,17 +27,8 @@ export async function previewClass(
     const { assignment } = options;
     const { submitted, findings } = await readClass({ ...options, trees }, stored);
     const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
-    const { authors, learners } = submitted;
-    const aboutAuthors = askAboutAuthors({
-      uploads: authors,
-      learners: learners.map(({ person, inRoster }) => ({ ...person, inRoster })),
-      attempted: new Set(learners.flatMap(({ attempts }) => attempts.map(({ id }) => id!))),
-      changes: new Map(),
-      exercises,
-    });
     return {
       ...findings,
-      questions: [...aboutAuthors, ...findings.questions],
       learners: submitted.learners.map((learner) =>
         describeLearner(learner, exercises, assignment),
       ),

@@ -41,6 +41,7 @@ async function importClass(
   answers = {},
   rules: object = berlin,
   zip = '',
+  authorAnswers: [string, string][] = [],
 ) {
   const dir = mkdtempSync(join(root, 'in'));
   const trees = join(root, 'trees');
@@ -53,7 +54,7 @@ async function importClass(
   const assignment = parseAssignment(JSON.stringify(json), 'a.json', catalog);
   const input = { dir, trees, roster, catalog, timeZone: assignment.clockZone };
   const discovered = await discoverSubmissions(
-    { ...input, answers: new Answers(answers) },
+    { ...input, answers: new Answers(answers), authorAnswers },
     assignment,
   );
   const submissions = resolveSubmissionTimes(discovered, assignment);
@@ -249,19 +250,15 @@ describe('a zero', () => {
           '[{"team":"red","members":["aabel","ccruz"]},{"team":"blue","members":["bberg"]}]',
       },
     ],
-  ])(
-    'is held when the student is named together with another: %s, %o',
-    async (subject, sideFiles) => {
-      const files = { ...withoutCora, ...sideFiles };
-      expect((await importClass(files)).counts).toEqual(['a', 'b', 'asked']);
-      expect((await importClass(files, { [subject]: 'partner' })).counts).toEqual(['a', 'b', 'a']);
-      expect((await importClass(files, { [subject]: 'ignore' })).counts).toEqual([
-        'a',
-        'b',
-        'nothing',
-      ]);
-    },
-  );
+  ])('is held when the student is named together with another: %s, %o', async (_, sideFiles) => {
+    const files = { ...withoutCora, ...sideFiles };
+    expect((await importClass(files)).counts).toEqual(['a', 'b', 'asked']);
+    const answer = async (text: string) =>
+      (await importClass(files, {}, berlin, '', [['aabel', text]])).counts;
+    expect(await answer('named')).toEqual(['a', 'b', 'a']);
+    expect(await answer('aabel')).toEqual(['a', 'b', 'nothing']);
+    expect((await importClass(files, { '*': 'ignore' })).counts).toEqual(['a', 'b', 'nothing']);
+  });
 
   it.each([
     ['*.docx', { 'ccruz/My solution.docx': 'PK\0' }],

@@ -54,6 +54,7 @@ async function grade(
   answerArgs = {},
   overrides = {},
   annotations: CellAnnotation[] = [],
+  groups?: 'teams',
 ) {
   const assignment = parseAssignment(JSON.stringify({ ...rules, ...overrides }), 'a.json', catalog);
   const { dueMs, timeZone } = assignment;
@@ -63,7 +64,7 @@ async function grade(
     prose: sheet.prose,
     annotations,
   });
-  const input = { dir, roster, answers, catalog, timeZone, trees: join(root, 'trees') };
+  const input = { dir, roster, answers, groups, catalog, timeZone, trees: join(root, 'trees') };
   const submissions = resolveSubmissionTimes(
     await discoverSubmissions(input, assignment),
     assignment,
@@ -266,8 +267,6 @@ it.each<[string, ...Column[]]>([
   ['? 0 8 10', ['Notes', 'do not grade|||']],
   [baseline, ['Groupe TD', 'TD1|TD1|TD1|TD2']],
   ['10 0 ? 10', ['extension', '||1h|'], ['Extension (days)', '||3|']],
-  ['10 10 8 10', ['Group name', 'A|B|C|D'], ['team', 'Red|Red||']],
-  ['10 10 8 10', ['group', '-|||'], ['team', 'Red|Red||']],
   [
     baseline,
     ['commit', `${'a1'.repeat(20)}||${'b2'.repeat(20)}|${'c3'.repeat(20)}`],
@@ -280,8 +279,6 @@ it.each<[string, ...Column[]]>([
   ['10 ? ? ?', ['team', '0|0|1|1']],
   ['10 ? 8 10', ['group', 'Tuesday|Tuesday|Friday|Monday']],
   [baseline, ['Language', 'English|Welsh|English|English']],
-  ['10 10 8 10', ['team', 'Red|Red|Blue|']],
-  ['10 10 8 10', ['group', 'Team 1|Team 1|Team 2|']],
   ['10 ? 8 10', ['group', 'A|B|C|D'], ['team', 'Red|Red||']],
   ['10 0 ? 10', ['extension', '||1h|'], ['extension', '||3d|']],
   ['? 0 8 10', ['excused', 'no|||'], ['entschuldigt', 'ja|||']],
@@ -290,6 +287,22 @@ it.each<[string, ...Column[]]>([
   ['9 0 8 10', ['submitted', '2020-11-20 20:00:00 -0800|-||']],
 ])('the totals are %s with %j', async (totals, ...columns) => {
   expect((await grade(rosterWith(...columns))).totals).toBe(totals);
+});
+
+it.each<Column[]>([
+  [
+    ['Group name', 'A|B|C|D'],
+    ['team', 'Red|Red||'],
+  ],
+  [
+    ['group', '-|||'],
+    ['team', 'Red|Red||'],
+  ],
+  [['team', 'Red|Red|Blue|']],
+  [['group', 'Team 1|Team 1|Team 2|']],
+])('shares work only once the groups in %j are confirmed as teams', async (...columns) => {
+  expect((await grade(rosterWith(...columns))).totals).toBe('10 ? 8 10');
+  expect((await grade(rosterWith(...columns), {}, {}, [], 'teams')).totals).toBe('10 10 8 10');
 });
 
 it.each<[Column, object, RegExp]>([
