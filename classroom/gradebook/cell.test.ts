@@ -3,7 +3,7 @@ import type { GradingRules } from '../assignment/grading-rules.ts';
 import type { Override } from '../store/adjustments.ts';
 import type { JobSummary, StoredWork } from '../store/parse-rows.ts';
 import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
-import { shareUploads } from '../testing/fake-teams.ts';
+import { createFakeAttempt } from '../testing/fake-teams.ts';
 import { describeBetterAttempt, scoreAttempt } from './better-attempts.ts';
 import {
   getDatedAttempt,
@@ -59,10 +59,10 @@ function grade(history: string, options: Options = {}): GradebookRow {
         : { job: `${index}`, missing: null }),
     }),
   );
-  const uploads = shareUploads(
-    [ada],
-    works.map(({ attempt }) => `ada-${attempt}`),
+  const attempts = works.map((_, index) =>
+    createFakeAttempt(`ada-${index + 1}`, { number: index + 1 }),
   );
+  const uploads = new Map([['ada', attempts]]);
   const all = { learners: [ada], works, jobs, uploads, overrides: [], getShare, ...options };
   return computeGradebook({ ...rules, ...options }, all).rows[0]!;
 }
@@ -249,8 +249,9 @@ it.each([
 });
 
 it('dates work that has not changed by the upload that first had it', () => {
-  const second = { name: 'ada-2', unchangedSince: { [exercise]: 1 } };
-  const cell = gradeCell('6, 6 late', { uploads: shareUploads([ada], ['ada-1', second]) });
+  const second = createFakeAttempt('ada-2', { number: 2, unchangedSince: { [exercise]: 1 } });
+  const uploads = new Map([['ada', [createFakeAttempt('ada-1'), second]]]);
+  const cell = gradeCell('6, 6 late', { uploads });
   expect(cell).toMatchObject({ attempt: 2, points: 6 });
   expect(getDatedAttempt(cell)).toBe(1);
   expect(getDatedAttempt(gradeCell('6, 6 late'))).toBe(2);
