@@ -27,6 +27,22 @@ describe('import rules', () => {
 
   it.each([
     ['grader/x.ts', "import '../classroom/index.ts';", 'a layer imports only the layers below it'],
+    [
+      'classroom/store/x.ts',
+      "import type { X } from '../gradebook/x.ts';",
+      'a part of the classroom imports only the parts below it',
+    ],
+    [
+      'classroom/matching/x.ts',
+      "await import('../authors/x.ts');",
+      'a part of the classroom imports only the parts below it',
+    ],
+    [
+      'classroom/teams/x.ts',
+      "import '../common/x.ts';",
+      'every part of the classroom is on a floor',
+    ],
+    ['classroom/class.ts', "import './teams/x.ts';", 'every part of the classroom is on a floor'],
     ['text/x.ts', "import '../content/index.ts';", 'a layer imports only the layers below it'],
     ['web/x.ts', "import '../bin/index.ts';", 'a layer imports only the layers below it'],
     ['presenter/x.ts', "import '../bin/index.ts';", 'a layer imports only the layers below it'],

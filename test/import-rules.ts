@@ -79,6 +79,41 @@ const libraries: Readonly<Record<string, readonly string[]>> = {
   nftables: ['course/kit', 'libraries/kit/iptables/network.ts'],
 };
 
+/** The files and directories of classroom/, floor by floor. Each may only import those before it. */
+const classroomFloors: Readonly<Record<string, readonly string[]>> = {
+  inputs: ['common', 'tables', 'assignment'],
+  uploads: ['intake', 'times'],
+  store: ['store'],
+  authors: ['matching', 'authors', 'discovery', 'unparsed', 'people', 'reading'],
+  results: ['grading', 'workers', 'enroll.ts', 'keep-results.ts', 'setup'],
+  points: ['gradebook', 'opened-class.ts', 'adjustments'],
+  outputs: [
+    'similarity',
+    'pages',
+    'page-sources.ts',
+    'report.ts',
+    'class-pages.ts',
+    'export',
+    'interview',
+  ],
+  commands: [
+    'enroll-additions.ts',
+    'class.ts',
+    'class-run.ts',
+    'term',
+    'marking',
+    'merge',
+    'lazy.ts',
+    'index.ts',
+  ],
+};
+const classroomOrder = Object.values(classroomFloors).flat();
+
+/** Returns the position of a file in `classroomOrder`, or -1 if it has none. */
+function rankInClassroom(path: string): number {
+  return classroomOrder.indexOf(path.split('/')[1]!);
+}
+
 /**
  * Code that can't import this list, such as the build, recognizes a layer by its `index.ts`, and
  * names the three that have none.
@@ -122,6 +157,20 @@ const rules: readonly Rule[] = [
       !isEntryPoint(from, to) &&
       // An answer key is the hidden half of an exercise.
       !(from.startsWith('grader/answer-keys/') && to.startsWith('exercises/')),
+  },
+  {
+    description: 'every part of the classroom is on a floor',
+    isViolatedBy: (from, to) =>
+      [from, to].some(
+        (path) =>
+          layerOf(path) === 'classroom' && !path.includes('/testing/') && rankInClassroom(path) < 0,
+      ),
+  },
+  {
+    description: 'a part of the classroom imports only the parts below it',
+    isViolatedBy: (from, to) =>
+      [from, to].every((path) => layerOf(path) === 'classroom' && rankInClassroom(path) >= 0) &&
+      rankInClassroom(to) > rankInClassroom(from),
   },
   {
     description: 'the product imports nothing from a testing directory',

@@ -147,11 +147,12 @@ function resolveRequest(
       },
     };
   }
-  const { isTeam } = resolveLearnerOrTeam(learners, (one) => one, request.learner, team);
+  const { learner, isTeam } = resolveLearnerOrTeam(learners, (one) => one, request.learner, team);
   const extension = parseExtension(text, rules);
+  const isTeamName = isTeam && listMembers(learners, (one) => one, request.learner).length > 0;
   return {
     async apply(course) {
-      const found = await findRecipients(course, request.learner, {
+      const found = await findRecipients(course, isTeamName ? request.learner : learner.id, {
         wholeTeam: team,
         isExtension: true,
       });

@@ -36,28 +36,25 @@ const reasons: Readonly<Record<AuthorSource, string>> = {
 /** Asks who wrote the uploads whose evidence disagrees. There's one question for all of them. */
 export function askAboutAuthors(input: AuthorQuestionInput): Question[] {
   const { uploads, learners, attempted, changes, exercises } = input;
-  const disputed = uploads.filter(
-    ({ id, isDisputed }) => isDisputed && (attempted.has(id) || changes.has(id)),
-  );
+  const live = uploads.filter(({ id }) => attempted.has(id) || changes.has(id));
+  const disputed = live.filter(({ isDisputed }) => isDisputed);
   if (disputed.length === 0) return [];
   const teams = RosterTeams.fromLearners(learners);
   const names = new Map(learners.map(({ id, name }) => [id, name]));
   const formatAuthors = (ids: readonly string[]): string =>
     formatList(ids.flatMap((id) => names.get(id) ?? []));
   const lines = disputed.flatMap((upload) => {
-    const isAmbiguous = disputed.some(
-      (one) => one !== upload && isSameSubject(one.name, upload.name),
-    );
-    const label = isAmbiguous ? formatNumberedName(upload, uploads) : upload.name;
+    const label = formatLabel(upload, live, uploads);
     const carried = changes.get(upload.id);
     const options = [...listOptions(upload, teams)].map(([source, authors]) => {
       const reason = source === 'named' && upload.clue ? upload.clue : reasons[source];
       const answer = source === 'roster' ? formatRosterAnswer(authors, teams) : source;
       return `  --answer ${quoteShellArg(escapeControlChars(`${label}=${answer}`))}  ${formatAuthors(authors)} (${reason})`;
     });
+    const isReplaced = uploads.findLast(({ path }) => path === upload.path) !== upload;
     const isSuspect = namesOtherWorker(upload, uploads, teams);
     return [
-      `${escapeControlChars(label)}${carried ? `, with ${formatList(carried)}` : ''}:`,
+      `${escapeControlChars(label)}${upload.key && isReplaced ? ', which a newer upload has replaced' : ''}${carried ? `, with ${formatList(carried)}` : ''}:`,
       ...options,
       ...(isSuspect ? ['  It names someone who has other work, so authors=named skips it.'] : []),
     ];
@@ -79,16 +76,27 @@ export function askAboutAuthors(input: AuthorQuestionInput): Question[] {
   ];
 }
 
+/** A name alone would be taken for the newest upload that has it. */
+function formatLabel(
+  upload: Authorship,
+  live: readonly Authorship[],
+  all: readonly Authorship[],
+): string {
+  const isAmbiguous = live.some((one) => one !== upload && isSameSubject(one.name, upload.name));
+  return isAmbiguous ? formatNumberedName(upload, all) : upload.name;
+}
+
 /** Whoever else wrote a new upload, its sender did. */
 function listAffected(upload: Authorship, teams: RosterTeams): string[] {
   const candidates = [...listOptions(upload, teams).values()].flat();
-  return candidates.filter((id) => upload.decidedBy || !upload.senders.includes(id));
+  const certain = upload.key && !upload.decidedBy ? upload.senders : [];
+  return candidates.filter((id) => !certain.includes(id));
 }
 
 /** The answer has to mean the same students if the teacher gives it later. */
 function formatRosterAnswer(authors: readonly string[], teams: RosterTeams): string {
   const team = teams.getTeam(authors[0]!);
-  return team && teams.areSame(teams.listMembers(team), authors)
+  return authors.length > 1 && teams.areSame(teams.listMembers(team), authors)
     ? formatTeam(team)
     : authors.join();
 }

@@ -81,7 +81,8 @@ function decideFirst(
   const { teams } = context;
   const { senders } = upload;
   const byRoster = teams.listAuthors(upload);
-  const isDisputed = !agrees(evidence.named, byRoster, teams);
+  // If no one in the class has sent it, the question is whose it is in the first place.
+  const isDisputed = byRoster.length > 0 && !agrees(evidence.named, byRoster, teams);
   // Until a dispute is settled, no one but the sender is shown the work.
   const found =
     isDisputed && senders.length > 0 ? senders : [...new Set([...byRoster, ...senders])];

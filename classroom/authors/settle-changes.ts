@@ -28,9 +28,11 @@ export function settleOverrides(rows: readonly Override[]): Settled<Override> {
     const shared = cell.filter(
       ({ uploadId, group }) => uploadId && !ownGroups.includes(group ?? null),
     );
-    const disputed = shared.filter(
-      (a) => !ownGroups.includes(null) && shared.some((b) => areRivals(a, b)),
-    );
+    const rivalling = shared.filter((a) => shared.some((b) => areRivals(a, b)));
+    // Points for the whole exercise hide those for its test groups.
+    const isSettled =
+      ownGroups.includes(null) || shared.some((one) => !one.group && !rivalling.includes(one));
+    const disputed = isSettled ? [] : rivalling;
     if (disputed.length > 0) rivals.push(disputed);
     active.push(
       ...cell.filter((row) => !row.uploadId || (shared.includes(row) && !disputed.includes(row))),

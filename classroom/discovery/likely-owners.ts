@@ -45,9 +45,9 @@ export function createDocumentOwnerFinder(
   };
 }
 
-function listAliases({ person, submissions }: MatchedLearner): string[] {
+function listAliases({ person, ownSubmissions = [] }: MatchedLearner): string[] {
   const ids = [person.id, person.email.split('@')[0]!, ...(person.logins ?? [])];
-  const entries = submissions.flatMap(({ names, isShared }) =>
+  const entries = ownSubmissions.flatMap(({ names, isShared }) =>
     isShared ? [] : names.map(stripExtension),
   );
   const names = [

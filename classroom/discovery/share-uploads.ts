@@ -143,7 +143,29 @@ export function shareUploads(
     const attempts = sortAttempts(authored, author);
     return { ...author, attempts, sideFiles: found.flatMap(({ sideFiles }) => sideFiles) };
   });
-  return { learners: authorsOfWork, authors };
+  return { learners: dropAnsweredEntries(authorsOfWork, download), authors };
+}
+
+/** An unmatched entry needs no row once the teacher has named its authors. */
+function dropAnsweredEntries(
+  learners: readonly LearnerSubmissions[],
+  { getUploads }: MatchedDownload,
+): LearnerSubmissions[] {
+  const hasRoster = learners.some(({ inRoster }) => inRoster);
+  const answered = learners.filter(
+    ({ inRoster, attempts, submissions }) =>
+      hasRoster &&
+      !inRoster &&
+      attempts.length === 0 &&
+      submissions.some((one) => listUploads(one, getUploads).length > 0),
+  );
+  const doubts = new Set(answered.flatMap(({ possibleMatches }) => possibleMatches));
+  return learners
+    .filter((one) => !answered.includes(one))
+    .map((one) => ({
+      ...one,
+      possibleMatches: one.possibleMatches.filter((text) => !doubts.has(text)),
+    }));
 }
 
 export function createTeamContext(
