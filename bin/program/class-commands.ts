@@ -86,7 +86,7 @@ export function addClassCommands(program: Command, run: LazyAction): void {
     .addOption(
       new Option(
         '--groups <meaning>',
-        "whether the roster's groups share their work (teams) or not; remembered",
+        "whether the roster's groups share their work (teams) or not; remembered for this week",
       ).choices(['teams', 'sections']),
     )
     .option(
