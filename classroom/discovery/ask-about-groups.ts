@@ -10,8 +10,8 @@ import { formatNameList } from '../common/format-name-list.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import type { Question } from '../store/questions.ts';
 import type { ClassSubmissions } from './class-submissions.ts';
+import { createTeamContext, noAuthorHistory } from './download-authors.ts';
 import { formatLearner } from './format-learner.ts';
-import { createTeamContext, noAuthorHistory } from './share-uploads.ts';
 import { thresholds } from './thresholds.ts';
 
 /**

@@ -2,14 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { labelEntries } from '../intake/downloads/label-entries.ts';
 import { groupSubmissions } from '../intake/submission.ts';
-import {
-  createFakeRoster,
-  type FakeUpload,
-  parseTeam,
-  parseTeams,
-  shareUploads,
-} from '../testing/fake-teams.ts';
+import { createFakeRoster, type FakeUpload, parseTeams } from '../testing/fake-teams.ts';
 import type { KnownUploads } from './class-submissions.ts';
+import { shareUploads } from './share-uploads.ts';
 
 const listIds = (students: readonly RosterLearner[]): string =>
   students.map(({ id }) => id).join(' ');

@@ -1,99 +1,16 @@
-// Gives each upload to its authors. The matching has only said who sent it, or which team it names.
-
-import { addToGroup, groupBy } from '../../platform/index.ts';
-import type { Answers } from '../assignment/answers.ts';
-import type { RosterLearner } from '../assignment/roster-learner.ts';
-import { mentions } from '../assignment/vocabulary.ts';
-import type { AuthorAnswer } from '../authors/author-answers.ts';
-import { applyAuthorAnswers } from '../authors/author-answers.ts';
-import type { FoundUpload } from '../authors/author-log.ts';
-import { AuthorLog } from '../authors/author-log.ts';
-import type { TeamContext } from '../authors/decide-authors.ts';
-import type { UploadClues } from '../authors/read-evidence.ts';
-import { EvidenceReader } from '../authors/read-evidence.ts';
-import { RosterTeams } from '../authors/roster-teams.ts';
-import type { LocatedAttempt } from '../intake/attempt.ts';
+import { addToGroup } from '../../platform/index.ts';
 import type { Submission } from '../intake/submission.ts';
-import type { MatchedLearner } from '../matching/match-learners.ts';
-import type { Addition } from '../store/adjustments.ts';
-import type { Authorship } from '../store/authorship.ts';
-import { getUploadPath } from '../store/authorship.ts';
-import { decideAdditions, getAddedPath } from './added-work.ts';
 import type {
   ClassSubmissions,
-  GroupMeaning,
   LearnerSubmissions,
   LoadedAttempt,
   Partner,
 } from './class-submissions.ts';
-import type { AttemptUploads } from './read-uploads.ts';
-import { isEmpty, sortAttempts } from './sort-attempts.ts';
-import { thresholds } from './thresholds.ts';
-import { getUploadKey } from './upload-history.ts';
+import type { AuthorHistory, AuthorOptions, MatchedDownload } from './download-authors.ts';
+import { decideAllAuthors, listUploads } from './download-authors.ts';
+import { sortAttempts } from './sort-attempts.ts';
 
-/** What a class has stored about authors, under this run's student ids. */
-export interface AuthorHistory {
-  readonly uploads: readonly Authorship[];
-  /** The teams of the last run. */
-  readonly teams: RosterTeams;
-  /** The work from `class add` that hasn't been taken back. */
-  readonly additions: readonly Addition[];
-}
-
-/** What the teacher has said about teams and authors in this run. */
-export interface AuthorOptions {
-  readonly groups?: GroupMeaning | undefined;
-  readonly rosterAnswer?: string | undefined;
-  readonly authorAnswers?: readonly AuthorAnswer[] | undefined;
-}
-
-/** A download whose entries have been read and matched. */
-export interface MatchedDownload {
-  readonly learners: readonly MatchedLearner[];
-  readonly submissions: readonly Submission[];
-  readonly getUploads: (attempt: LocatedAttempt) => AttemptUploads;
-  /** The submissions that match no one, but whose authors are on record. */
-  readonly recognized: ReadonlySet<Submission>;
-  /** The words of the assignment's title. */
-  readonly title: string;
-  readonly answers: Answers;
-}
-
-export const noAuthorHistory: AuthorHistory = {
-  uploads: [],
-  teams: new RosterTeams([]),
-  additions: [],
-};
-
-/** Lists the authors on record for each submission, in case it no longer matches anyone. */
-export function listKnownAuthors(
-  { submissions, getUploads }: Pick<MatchedDownload, 'submissions' | 'getUploads'>,
-  stored: readonly Authorship[],
-  roster: readonly RosterLearner[],
-): Map<Submission, string[]> {
-  const known = new Map<Submission, string[]>();
-  if (stored.length === 0) return known;
-  const ids = new Set(roster.map(({ id }) => id));
-  const log = new AuthorLog(stored, listPaths({ submissions, getUploads }));
-  for (const submission of submissions) {
-    const records = listUploads(submission, getUploads).map((one) =>
-      log.findUnmatched(toFound(one)),
-    );
-    const authors = records.map((one) =>
-      one && isSettledAndShared(one) ? one.authors.filter((id) => ids.has(id)) : [],
-    );
-    if (authors.length > 0 && authors.every(({ length }) => length > 0))
-      known.set(submission, authors.flat());
-  }
-  return known;
-}
-
-/** One student's own work goes with whomever it matches. */
-function isSettledAndShared({ decidedBy, team, authors }: Authorship): boolean {
-  return decidedBy === 'answer' || (decidedBy !== null && (team !== '' || authors.length > 1));
-}
-
-/** Decides the authors of every upload, and returns the students with their attempts. */
+/** Gives each upload to its authors, and returns the students with their attempts. */
 export function shareUploads(
   download: MatchedDownload,
   history: AuthorHistory,
@@ -101,19 +18,7 @@ export function shareUploads(
   partners: readonly Partner[] = [],
 ): Pick<ClassSubmissions, 'learners' | 'authors'> {
   const { learners } = download;
-  const context = createTeamContext(learners, history, options);
-  const paths = [...listPaths(download), ...history.additions.map(getAddedPath)];
-  const log = new AuthorLog(history.uploads, new Set(paths));
-  const ids = decideDownload(download, log, context, partners);
-  decideAdditions(history.additions, log, context);
-  log.decideRest(context);
-  const students = learners.map(({ person }) => person).filter(({ id }) => context.teams.has(id));
-  const authors = applyAuthorAnswers(
-    log.list(),
-    options.authorAnswers ?? [],
-    students,
-    context.teams,
-  );
+  const { authors, ids } = decideAllAuthors(download, history, options, partners);
   const byId = new Map(authors.map((one) => [one.id, one.authors]));
   const getAuthors = (upload: LoadedAttempt): readonly string[] => byId.get(ids.get(upload)!) ?? [];
   const written = new Map<string, Submission[]>();
@@ -166,104 +71,4 @@ function dropAnsweredEntries(
       ...one,
       possibleMatches: one.possibleMatches.filter((text) => !doubts.has(text)),
     }));
-}
-
-export function createTeamContext(
-  learners: readonly MatchedLearner[],
-  history: AuthorHistory,
-  { groups, rosterAnswer }: AuthorOptions,
-): TeamContext {
-  const teams = RosterTeams.fromLearners(
-    learners.map(({ person, inRoster }) => ({ ...person, inRoster })),
-  );
-  const people = groups ? [] : learners.map(({ person }) => person);
-  const unconfirmed = people.filter(({ group, team }) => group && team !== 'by-answer');
-  const isLikeSection = (group: string): boolean =>
-    mentions(group, 'section', 'lab') || teams.listMembers(group).length > thresholds.maxTeamSize;
-  return {
-    teams,
-    regrouped: teams.listRegrouped(history.teams),
-    unconfirmed: new Set(unconfirmed.map(({ id }) => id)),
-    sectionLike: new Set(unconfirmed.map(({ group }) => group).filter(isLikeSection)),
-    rosterAnswer,
-  };
-}
-
-/** Returns the id of each upload in the download. */
-function decideDownload(
-  { learners, submissions, getUploads, recognized, title, answers }: MatchedDownload,
-  log: AuthorLog,
-  context: TeamContext,
-  partners: readonly Partner[],
-): Map<LoadedAttempt, string> {
-  const { teams } = context;
-  const students = learners.map(({ person }) => person).filter(({ id }) => teams.has(id));
-  const reader = new EvidenceReader(students, teams, title);
-  const partnersBySender = groupBy(partners, ({ submitter }) => submitter);
-  const matched = new Map<Submission, MatchedLearner[]>();
-  for (const learner of learners) {
-    for (const submission of learner.submissions) addToGroup(matched, submission, learner);
-  }
-  const ids = new Map<LoadedAttempt, string>();
-  for (const submission of submissions) {
-    const owners = matched.get(submission) ?? [];
-    if (owners.length === 0 && !recognized.has(submission)) continue;
-    const senders = owners.filter(({ ownSubmissions }) => ownSubmissions?.includes(submission));
-    const team = [...senders, ...owners].find(({ person }) => person.group)?.person.group ?? '';
-    const isAssigned = owners.some(({ person }) => isAssignedTo(submission, person));
-    for (const upload of listUploads(submission, getUploads)) {
-      const { signatures, rememberedSignatures } = upload.contents;
-      // A script that ignores all doubts can't be asked about partners whom the roster doesn't have.
-      const isSilenced = answers.ignoresRest && !team;
-      const clues: UploadClues = {
-        senders: senders.map(({ person }) => person.id),
-        team,
-        isAssigned,
-        path: upload.relativePath,
-        signatures: isSilenced
-          ? []
-          : [...signatures].filter((one) => !rememberedSignatures.has(one)),
-        partners: owners.flatMap(({ person }) => partnersBySender.get(person.id) ?? []),
-      };
-      ids.set(upload, log.decide(toFound(upload), owners[0] && reader.read(clues), context));
-    }
-  }
-  return ids;
-}
-
-function isAssignedTo(
-  { assignedId, assignedTeam, names }: Submission,
-  person: RosterLearner,
-): boolean {
-  const isListed = person.entry !== person.id && names.includes(person.entry);
-  return isListed || assignedId !== undefined || assignedTeam !== undefined;
-}
-
-/** Lists a submission's uploads. Platforms create an empty folder for a student who has none. */
-function listUploads(
-  { attempts }: Submission,
-  getUploads: MatchedDownload['getUploads'],
-): LoadedAttempt[] {
-  return attempts
-    .map(getUploads)
-    .flatMap(({ combined, uploads }) => (isEmpty(combined) ? [] : uploads));
-}
-
-function listPaths({
-  submissions,
-  getUploads,
-}: Pick<MatchedDownload, 'submissions' | 'getUploads'>): Set<string> {
-  return new Set(submissions.flatMap((one) => listUploads(one, getUploads)).map(getUploadPath));
-}
-
-function toFound(upload: LoadedAttempt): FoundUpload {
-  const { name, kind, contents } = upload;
-  const isFolder = ['folder', 'clone', 'repository', 'bundle'].includes(kind);
-  return {
-    key: getUploadKey(upload),
-    name,
-    path: getUploadPath(upload),
-    tree: contents.tree,
-    isFolder,
-  };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Adjustment } from '../store/adjustments.ts';
-import { createFakeTeams, createOwnMark, createTeamMark } from '../testing/fake-teams.ts';
+import { createFakeTeams } from '../testing/fake-teams.ts';
 import type { Entry } from './read-entries.ts';
 
 const mark = createTeamMark('Red: ada ben', 7, ['ada.zip']);

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import type { Adjustment } from '../store/adjustments.ts';
-import { createOwnMark, createTeamMark } from '../testing/fake-teams.ts';
 
 const mine = createTeamMark('Red: ada ben', 7, ['ada.zip']);
 const theirs = createTeamMark('Pink: ada ben', 7, ['ben.zip']);

@@ -5,9 +5,10 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { areSections } from '../discovery/ask-about-groups.ts';
 import { findAssignee, findAssignment } from '../discovery/assigned-entries.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
+import type { AuthorHistory, AuthorOptions } from '../discovery/download-authors.ts';
+import { listKnownAuthors, noAuthorHistory } from '../discovery/download-authors.ts';
 import { type AttemptUploads, readUploads } from '../discovery/read-uploads.ts';
-import type { AuthorHistory, AuthorOptions } from '../discovery/share-uploads.ts';
-import { listKnownAuthors, noAuthorHistory, shareUploads } from '../discovery/share-uploads.ts';
+import { shareUploads } from '../discovery/share-uploads.ts';
 import { hasWork } from '../discovery/sort-attempts.ts';
 import {
   attachDocuments,

@@ -11,11 +11,11 @@ import type {
   KnownUploads,
   LearnerSubmissions,
 } from '../discovery/class-submissions.ts';
+import type { AuthorHistory } from '../discovery/download-authors.ts';
+import { noAuthorHistory } from '../discovery/download-authors.ts';
 import type { DownloadRelation } from '../discovery/earlier-uploads.ts';
 import { applyManualExtensions } from '../discovery/extensions.ts';
 import { completeAttempts, type StoredTimeLookup } from '../discovery/resolve-submission-times.ts';
-import type { AuthorHistory } from '../discovery/share-uploads.ts';
-import { noAuthorHistory } from '../discovery/share-uploads.ts';
 import { teamFolderSubject } from '../discovery/team-folders.ts';
 import {
   listActiveAdditions,

@@ -9,7 +9,7 @@ import type {
   LearnerSubmissions,
   LoadedAttempt,
 } from '../discovery/class-submissions.ts';
-import { createTeamContext } from '../discovery/share-uploads.ts';
+import { createTeamContext } from '../discovery/download-authors.ts';
 import { getUploadKey, restoreUpload, type UploadHistory } from '../discovery/upload-history.ts';
 import type { Authorship } from '../store/authorship.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';

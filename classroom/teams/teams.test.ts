@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { areRosterTeammates } from '../assignment/roster-teams.ts';
-import { createFakeTeams, type FakeUpload, parseTeam, parseTeams } from '../testing/fake-teams.ts';
+import { createFakeTeams, type FakeUpload, parseTeams } from '../testing/fake-teams.ts';
 
 it.each<[string, string, FakeUpload[], string | null]>([
   ['the roster gives her a team', 'Red: ada ben, Blue: cy', [], 'Red: ada ben'],
