@@ -2,6 +2,7 @@
 // file name, which the next upload may have too.
 
 import { isSameSubject } from '../assignment/answers.ts';
+import { meanings } from '../assignment/meanings.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { resolveAssignee } from '../matching/resolve-assignee.ts';
 import type { LearnerNames } from '../matching/resolve-learner.ts';
@@ -29,7 +30,9 @@ export function pickAuthorAnswers(
   roster: readonly LearnerNames[],
 ): AuthorAnswer[] {
   return given.filter(([subject, answer]) => {
-    if (isSameSubject(subject, allUploadsSubject) && isSource(answer)) return true;
+    // A roster can have a column of that name too.
+    if (isSameSubject(subject, allUploadsSubject))
+      return !Object.hasOwn(meanings, answer.split(':')[0]!);
     if (answer === 'saved' || answer === 'named' || listStudents(answer, roster).length > 1)
       return true;
     return findUploads(subject, uploads).some(
@@ -51,9 +54,13 @@ export function applyAuthorAnswers(
   teams: RosterTeams,
 ): Authorship[] {
   const chosen = new Map<Authorship, readonly string[]>();
-  const isForAll = ([subject, answer]: AuthorAnswer): boolean =>
-    isSameSubject(subject, allUploadsSubject) && isSource(answer);
-  const source = answers.findLast(isForAll)?.[1] as AuthorSource | undefined;
+  const isForAll = ([subject]: AuthorAnswer): boolean => isSameSubject(subject, allUploadsSubject);
+  const source = answers.findLast(isForAll)?.[1];
+  if (source !== undefined && !isSource(source))
+    throw new ClassInputError(
+      `"${source}" isn't a valid answer for "${allUploadsSubject}".`,
+      "Answer with roster, saved or named. To choose a team or students, put the upload's name before the equals sign.",
+    );
   for (const upload of source ? uploads.filter(({ isDisputed }) => isDisputed) : []) {
     const authors = listOptions(upload, teams).get(source!);
     if (authors && !(source === 'named' && namesOtherWorker(upload, uploads, teams)))

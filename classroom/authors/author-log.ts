@@ -75,7 +75,7 @@ export class AuthorLog {
 
   /** A new upload starts from the decision about its sender's last one, so an answer covers it. */
   #create(
-    { key, name, path }: FoundUpload,
+    { key, name, path, isFolder }: FoundUpload,
     evidence: AuthorEvidence,
     { teams }: TeamContext,
   ): Authorship {
@@ -86,7 +86,9 @@ export class AuthorLog {
       : firstId;
     const last = this.#get(this.#bySender.get(getSender(evidence)) ?? this.#byPath.get(path));
     const place = { id, key, name, path, previous: undefined };
-    if (!last) return { ...place, ...provisional };
+    // A file that matches no one only has a name in common with the last one.
+    const isUnmatched = !isFolder && teams.listAuthors(evidence).length === 0;
+    if (!last || isUnmatched) return { ...place, ...provisional };
     // An answer about the work from before a move doesn't say which team the next upload is for.
     const hasMoved =
       last.previous !== undefined &&

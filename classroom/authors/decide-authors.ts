@@ -14,6 +14,8 @@ export interface AuthorEvidence extends Pick<Authorship, 'senders' | 'team' | 'c
 /** The teams of one run of `class grade`, and what the teacher has said about them. */
 export interface TeamContext {
   readonly teams: RosterTeams;
+  /** The teams of this week's last run, if it had one. */
+  readonly before?: RosterTeams;
   /** The students whose team differs from the last run's. */
   readonly regrouped: ReadonlySet<string>;
   /** The students whose group may not be a team, because `--groups` is missing. */
@@ -37,18 +39,22 @@ export function decideAuthors(
   const startsOver = isMatchedAnew
     ? isAssigned || (isPlain && !upload.team)
     : isPlain && needsGroups(next, context);
-  if (!upload.decidedBy || startsOver) return decideFirst(next, evidence, context);
+  const { authors, decidedBy, isDisputed } = upload;
+  const previous = { authors, decidedBy, isDisputed };
+  const formerTeam = decidedBy || isMatchedAnew ? undefined : findFormerTeam(evidence, context);
+  if (formerTeam)
+    return { ...next, authors: formerTeam, decidedBy: 'evidence', isDisputed: true, previous };
+  if (!decidedBy || startsOver) return decideFirst(next, evidence, context);
 
-  const involved = [...upload.authors, ...evidence.senders, ...teams.listAuthors(evidence)];
+  const involved = [...authors, ...evidence.senders, ...teams.listAuthors(evidence)];
   if (!isMatchedAnew && !involved.some((id) => regrouped.has(id)))
     return checkNames(upload, next, teams);
   if (rosterAnswer && rosterAnswer !== 'current' && upload.previous)
     return { ...next, ...upload.previous, previous: undefined };
-  const { authors, decidedBy, isDisputed } = upload;
   const mayFollowRoster =
     rosterAnswer !== undefined && isPlain && !isMatchedAnew && evidence.team === upload.team;
   const revised = compareWithRoster(next, mayFollowRoster, teams);
-  return checkNames(upload, { ...revised, previous: { authors, decidedBy, isDisputed } }, teams);
+  return checkNames(upload, { ...revised, previous }, teams);
 }
 
 /** Returns the evidence about an upload that isn't matched to anyone in this run's download. */
@@ -71,6 +77,19 @@ export function needsGroups(
   return (
     senders.some((id) => unconfirmed.has(id)) && !teams.areSame(senders, teams.listAuthors(upload))
   );
+}
+
+/** A sender who moves before the authors are decided leaves a team that may have written the upload. */
+function findFormerTeam(
+  evidence: AuthorEvidence,
+  { teams, before, regrouped, rosterAnswer }: TeamContext,
+): readonly string[] | undefined {
+  const { senders, team, named } = evidence;
+  const [sender] = senders;
+  if (!sender || !before?.getTeam(sender) || rosterAnswer === undefined) return undefined;
+  const hasMoved = regrouped.has(sender) && before.getTeam(sender) !== team;
+  const isConfirmed = named.length > 0 && teams.areSame(named, teams.listAuthors(evidence));
+  return hasMoved && !isConfirmed ? before.listTeammates(sender) : undefined;
 }
 
 function decideFirst(

@@ -124,6 +124,7 @@ export function createTeamContext(
     mentions(group, 'section', 'lab') || teams.listMembers(group).length > thresholds.maxTeamSize;
   return {
     teams,
+    before: history.teams,
     regrouped: teams.listRegrouped(history.teams),
     unconfirmed: new Set(unconfirmed.map(({ id }) => id)),
     sectionLike: new Set(unconfirmed.map(({ group }) => group).filter(isLikeSection)),

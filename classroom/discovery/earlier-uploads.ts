@@ -126,7 +126,8 @@ function listPreserved(
     const next = byPath.get(upload.path) ?? (sender ? bySender.get(sender) : undefined);
     if (!next) return (sender ? upload.senders : upload.authors).some((id) => !students.has(id));
     const isDroppedFrom = (id: string) => students.has(id) && !next.authors.includes(id);
-    return upload.authors.length > 1 && (next.isDisputed || upload.authors.some(isDroppedFrom));
+    const isShared = upload.authors.length > 1 || upload.decidedBy === 'answer';
+    return isShared && (next.isDisputed || upload.authors.some(isDroppedFrom));
   };
   return new Set(
     authors.filter((one) => !present.has(one.id) && isPreserved(one)).map(({ id }) => id),

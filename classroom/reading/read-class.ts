@@ -137,7 +137,9 @@ function followAuthors(
   });
   return {
     uploads,
-    teams: RosterTeams.fromLearners(stored.learners.map((one) => ({ ...one, id: getId(one.id) }))),
+    teams: RosterTeams.fromLearners(
+      (isAnotherWeek ? [] : stored.learners).map((one) => ({ ...one, id: getId(one.id) })),
+    ),
     additions: listActiveAdditions(change.follow('additions', stored.uploads.additionLog)),
   };
 }
