@@ -40,7 +40,7 @@ export function decideAuthors(
     ? isAssigned || (isPlain && !upload.team)
     : isPlain && needsGroups(next, context);
   const { authors, decidedBy, isDisputed } = upload;
-  const previous = { authors, decidedBy, isDisputed };
+  const previous = { authors, decidedBy, isDisputed, team: upload.team };
   const formerTeam = decidedBy || isMatchedAnew ? undefined : findFormerTeam(evidence, context);
   if (formerTeam)
     return { ...next, authors: formerTeam, decidedBy: 'evidence', isDisputed: true, previous };

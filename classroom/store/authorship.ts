@@ -14,6 +14,8 @@ const DecisionSchema = v.object({
   decidedBy: v.nullable(v.picklist(['evidence', 'answer'])),
   /** True if the evidence disagrees, so that the grades wait for the teacher. */
   isDisputed: v.boolean(),
+  /** The team that it's named after, or else its sender's, as of the last run. */
+  team: v.string(),
 });
 
 export const AuthorshipSchema = v.object({
@@ -31,8 +33,6 @@ export const AuthorshipSchema = v.object({
   path: v.string(),
   /** The students under whose name it came. It's empty if it came under a team's name. */
   senders: ids,
-  /** The team that it's named after, or else its sender's, as of the last run. */
-  team: v.string(),
   /** The students whom the upload itself names as its authors. Null if that was never read. */
   named: v.nullable(ids),
   /** Where it names them, for the teacher to read. */
