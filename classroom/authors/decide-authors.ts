@@ -36,8 +36,9 @@ export function decideAuthors(
   const next = { ...upload, ...evidence };
   const isMatchedAnew = hasOtherSender(upload, evidence, teams);
   const isPlain = upload.decidedBy === 'evidence' && !upload.isDisputed;
+  const hasNewSender = evidence.senders.some((id) => !upload.authors.includes(id));
   const startsOver = isMatchedAnew
-    ? isAssigned || (isPlain && !upload.team)
+    ? isAssigned || (isPlain && !upload.team && hasNewSender)
     : isPlain && needsGroups(next, context);
   const { authors, decidedBy, isDisputed } = upload;
   const previous = { authors, decidedBy, isDisputed, team: upload.team };

@@ -60,11 +60,13 @@ export function getUploadPath({
 /** Gives a record's students their current ids. */
 export function mapStudents(upload: Authorship, getId: (id: string) => string): Authorship {
   const { authors, senders, named, previous } = upload;
+  // Two ids can turn out to be one student.
+  const map = (students: readonly string[]): string[] => [...new Set(students.map(getId))];
   return {
     ...upload,
-    authors: authors.map(getId),
-    senders: senders.map(getId),
-    named: named?.map(getId) ?? null,
-    previous: previous && { ...previous, authors: previous.authors.map(getId) },
+    authors: map(authors),
+    senders: map(senders),
+    named: named && map(named),
+    previous: previous && { ...previous, authors: map(previous.authors) },
   };
 }
