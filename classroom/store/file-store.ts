@@ -13,6 +13,11 @@ import { isDamaged, StoreFile } from './store-file.ts';
 /** A store in a SQLite file. */
 export interface FileStore extends ClassStore {
   readonly tables: Database;
+  /**
+   * Settles once an older release's class has been migrated. All statements wait for that. If it
+   * rejects, the file is unchanged and closed.
+   */
+  readonly migrated: Promise<void>;
 }
 
 /** Returns the path of the SQLite file in a class's output folder. */
@@ -64,23 +69,48 @@ export async function archiveClassFile(out: string): Promise<string> {
   const path = join(out, 'class-before-database.db');
   removeDatabase(path);
   const copy = openFileCopy(out);
-  await copy.tables.run('vacuum into ?', path).finally(copy.close);
+  await copy.migrated.then(() => copy.tables.run('vacuum into ?', path)).finally(copy.close);
   removeDatabase(getClassDbPath(out));
   return path;
 }
 
 function openFile(path: string, name: string, now: () => number): FileStore {
   const file = new StoreFile(path, name);
+  const tables = new SqliteDatabase(file);
+  let migrated = Promise.resolve();
   try {
-    file.migrate();
+    file.configure();
+    if (file.predatesAuthors()) migrated = migrateWithRows(file, tables, name);
+    else file.migrate();
   } catch (error) {
     file.close();
     throw error;
   }
-  const tables = new SqliteDatabase(file);
   const data = new ClassData(tables, now);
   const queue = new FileQueue(tables, now);
-  return { tables, data, queue, close: async () => file.close() };
+  // A failed migration has closed the file already.
+  const close = () =>
+    migrated.then(
+      () => file.close(),
+      () => {},
+    );
+  return { tables, data, queue, migrated, close };
+}
+
+async function migrateWithRows(file: StoreFile, tables: Database, name: string): Promise<void> {
+  try {
+    await tables.transaction(async (transaction) => {
+      // Check again inside the transaction, since another command may have just migrated the store.
+      const isOlder = file.predatesAuthors();
+      file.applyMigrations();
+      if (!isOlder) return;
+      const { addAuthors } = await import('./migration/add-authors.ts');
+      await addAuthors(transaction);
+    });
+  } catch (error) {
+    file.close();
+    throw explainError(name, error);
+  }
 }
 
 function copyFile(path: string, copy: string): void {
@@ -101,12 +131,16 @@ function explainErrors(path: string, open: () => FileStore): FileStore {
   try {
     return open();
   } catch (error) {
-    if (!isDamaged(error)) throw error;
-    throw new ClassInputError(
-      `${path} is damaged: ${(error as Error).message}.`,
-      'If this folder is a copy, make a new one. Otherwise, restore the file from a backup, or grade into a new --out folder.',
-    );
+    throw explainError(path, error);
   }
+}
+
+function explainError(path: string, error: unknown): unknown {
+  if (!isDamaged(error)) return error;
+  return new ClassInputError(
+    `${path} is damaged: ${(error as Error).message}.`,
+    'If this folder is a copy, make a new one. Otherwise, restore the file from a backup, or grade into a new --out folder.',
+  );
 }
 
 /** Deletes a database file along with the files that SQLite keeps next to it. */

@@ -8,7 +8,13 @@ import { writeAtomically } from '../../platform/atomic-write.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { fileExists } from '../common/file-errors.ts';
 import type { ClassStore } from './class-store.ts';
-import { archiveClassFile, getClassDbPath, openFileCopy, openFileStore } from './file-store.ts';
+import {
+  archiveClassFile,
+  type FileStore,
+  getClassDbPath,
+  openFileCopy,
+  openFileStore,
+} from './file-store.ts';
 import type { ClassDatabase } from './postgres/class-database.ts';
 
 const format = 'course/class-place/v1';
@@ -94,8 +100,9 @@ async function openUnchanged(
 }
 
 /** Throws ClassInputError, and closes the store, if its data can't be read. */
-async function validate(store: ClassStore): Promise<ClassStore> {
+async function validate(store: ClassStore | FileStore): Promise<ClassStore> {
   try {
+    if ('migrated' in store) await store.migrated;
     await store.data.validate();
     return store;
   } catch (error) {
@@ -158,7 +165,7 @@ async function createClass(database: ClassDatabase, out: string, title: string):
   if (!fileExists(getClassDbPath(out))) return id;
   try {
     const copy = openFileCopy(out);
-    await database.importFrom(id, copy.tables).finally(copy.close);
+    await copy.migrated.then(() => database.importFrom(id, copy.tables)).finally(copy.close);
   } catch (error) {
     await database.remove(id);
     throw error;

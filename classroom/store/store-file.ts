@@ -4,7 +4,7 @@ import { requirePackage } from '../../grader/hosting.ts';
 import { courseVersion } from '../../grader/index.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import type { Row } from './database.ts';
-import { initialSchema, migrations } from './migration/sqlite-tables.ts';
+import { authorsVersion, initialSchema, migrations } from './migration/sqlite-tables.ts';
 
 /** A write waits for every reader, and rendering a large class's report reads for a while. */
 const lockTimeoutMs = 60_000;
@@ -36,10 +36,21 @@ export class StoreFile {
     }
   }
 
-  /** Migrates the file to the current schema without losing data, or creates the tables. */
-  migrate(): void {
+  /** Sets up the connection for writing. */
+  configure(): void {
     this.switchToRollbackJournal();
     this.exec('pragma synchronous = full');
+  }
+
+  /** Returns whether the file has a class whose rows must be converted along with its schema. */
+  predatesAuthors(): boolean {
+    if (this.getSchemaVersion() >= authorsVersion) return false;
+    return this.get("select 1 from sqlite_master where name = 'facts'") !== undefined;
+  }
+
+  /** Brings the schema up to date, or creates the tables. It converts no rows. */
+  migrate(): void {
+    this.configure();
     if (this.getSchemaVersion() === migrations.length) return;
     this.exec('begin immediate');
     try {
@@ -83,7 +94,8 @@ export class StoreFile {
     return this.db.prepare(sql).iterate(...values) as Iterable<Row>;
   }
 
-  private applyMigrations(): void {
+  /** Like `migrate`, within a transaction that's already open. */
+  applyMigrations(): void {
     // Check again inside the transaction, since another command may have just migrated the store.
     const version = this.getSchemaVersion();
     if (version > migrations.length)

@@ -2,8 +2,13 @@
 // stored as display text. This file's strings are what those versions wrote, so they never change.
 import type { SourcedTime } from '../../intake/sourced-time.ts';
 import type { LateMark, RosterTime, TimeEvidence } from '../../times/time-evidence.ts';
+import type { UploadRecord } from '../../times/upload-record.ts';
+import { createUploadId, getUploadPath } from '../authorship.ts';
 
-interface UnversionedUpload extends Pick<TimeEvidence, 'handInMs' | 'downloadedMs' | 'firstSeen'> {
+interface UnversionedUpload
+  extends Pick<TimeEvidence, 'handInMs' | 'downloadedMs' | 'firstSeen'>,
+    Pick<UploadRecord, 'key' | 'relativePath' | 'upload'> {
+  readonly id?: string;
   readonly origin?: string;
   readonly time: SourcedTime | null;
   readonly ownTime?: SourcedTime | null;
@@ -22,6 +27,25 @@ export interface StoredHistory {
 
 /** Brings a class's uploads up to the current version. The result isn't validated yet. */
 export function migrateUploads(stored: readonly StoredHistory[]): readonly unknown[] {
+  return addIds(addEvidence(stored));
+}
+
+/** Releases up to 0.12.0 gave uploads no ids. An earlier commit gets that of its repository. */
+function addIds(stored: readonly StoredHistory[]): readonly StoredHistory[] {
+  if (stored.every(({ uploads }) => uploads.every(({ id }) => id !== undefined))) return stored;
+  return stored.map((history) => ({
+    ...history,
+    uploads: history.uploads.map((upload, index, all) => {
+      const path = getUploadPath(upload);
+      const isWhole = (one: UnversionedUpload): boolean =>
+        one.origin !== 'commit' && getUploadPath(one) === path;
+      const { key } = all.slice(index).find(isWhole) ?? all.findLast(isWhole) ?? upload;
+      return { id: createUploadId(key, path), ...upload };
+    }),
+  }));
+}
+
+function addEvidence(stored: readonly StoredHistory[]): readonly StoredHistory[] {
   if (stored.every(({ version }) => version !== undefined)) return stored;
   return stored.map((history) => ({
     ...history,

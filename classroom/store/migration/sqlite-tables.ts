@@ -137,3 +137,6 @@ alter table extensions add column upload_id text;
 alter table extensions add column replaces text;
 `,
 ];
+
+/** A store with a lower version has no record of authors. See `add-authors.ts`. */
+export const authorsVersion = 9;

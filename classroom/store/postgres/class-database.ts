@@ -11,10 +11,16 @@ import { openTemporaryStore } from '../file-store.ts';
 import { BossQueue } from './boss-queue.ts';
 import { type ClassStatus, readStatus } from './class-status.ts';
 import { Connection, type ConnectionSettings } from './connection.ts';
-import { copyClass, exportClass, releaseClaimedJobs } from './copy-class.ts';
+import { convertRows, copyClass, exportClass, releaseClaimedJobs } from './copy-class.ts';
 import { PostgresDatabase, type Transaction } from './postgres-database.ts';
 import { DatabaseSubmissions } from './submissions.ts';
-import { classMigrations, queueSchema, schemaVersion, sharedTables } from './tables.ts';
+import {
+  authorsVersion,
+  classMigrations,
+  queueSchema,
+  schemaVersion,
+  sharedTables,
+} from './tables.ts';
 
 export interface ClassInfo {
   /** An id that's easy to type, such as `week-1-3f2a`. */
@@ -302,6 +308,7 @@ async function applyMigrations(
 ): Promise<void> {
   await transaction.run(`set local search_path to ${schemaOf(id)}`);
   for (const migration of classMigrations.slice(applied)) await transaction.executeSql(migration);
+  if (applied > 0 && applied < authorsVersion) await convertRows(transaction);
   await transaction.run(`set local search_path to ${sharedSchema}`);
 }
 

@@ -12,9 +12,8 @@ export async function copyClass(transaction: Transaction, from: string, to: stri
   for (const table of await listTables(transaction, from, [...commonTables, 'submissions']))
     await transaction.run(`insert into ${to}.${table} select * from ${from}.${table}`);
   await releaseClaimedJobs(transaction, `${to}.jobs`);
-  if (await hasTeams(transaction, from)) return;
   await transaction.run(`set local search_path to ${to}`);
-  for (const sql of inferTeams('json_agg(mate.id)::text')) await transaction.run(sql);
+  await migrateCopy(transaction, from, transaction, 'json_agg(mate.id)::text');
 }
 
 /** Copies a class of any version into an empty SQLite store. `from` is a schema name. */
@@ -28,14 +27,30 @@ export async function exportClass(
     if (rows.length > 0)
       await insertRows(to, table, Object.keys(rows[0]!), rows.map(Object.values));
   }
-  if (await hasTeams(transaction, from)) return;
-  for (const sql of inferTeams('json_group_array(mate.id)')) await to.run(sql);
+  await migrateCopy(transaction, from, to, 'json_group_array(mate.id)');
 }
 
-/** A copy skips the migrations, and the one that added teams did more than append columns. */
-async function hasTeams(database: Database, schema: string): Promise<boolean> {
-  const sql = "select 1 from pg_attribute where attrelid = to_regclass(?) and attname = 'team'";
-  return (await database.get(sql, `${schema}.overrides`)) !== undefined;
+/** Converts the rows of a class whose tables have just got the columns for authors. */
+export async function convertRows(database: Database): Promise<void> {
+  const { addAuthors } = await import('../migration/add-authors.ts');
+  await addAuthors(database);
+}
+
+/** A copy skips the migrations, and two of them did more than append columns. See `inferTeams`. */
+async function migrateCopy(
+  original: Database,
+  schema: string,
+  copy: Database,
+  aggregate: string,
+): Promise<void> {
+  const hasColumn = async (name: string): Promise<boolean> => {
+    const sql = 'select 1 from pg_attribute where attrelid = to_regclass(?) and attname = ?';
+    return (await original.get(sql, `${schema}.overrides`, name)) !== undefined;
+  };
+  if (!(await hasColumn('team'))) {
+    for (const sql of inferTeams(aggregate)) await copy.run(sql);
+  }
+  if (!(await hasColumn('upload_id'))) await copy.transaction(convertRows);
 }
 
 /** Returns those of the tables that the class's version has. */

@@ -162,3 +162,6 @@ alter table extensions add column replaces text;
 
 /** A class with a higher version was created by a newer release of the course. */
 export const schemaVersion = classMigrations.length;
+
+/** A class with a lower version has no record of authors. See `../migration/add-authors.ts`. */
+export const authorsVersion = 8;
