@@ -21,7 +21,11 @@ interface Side {
  * Returns a copy's log with the changes that both sides have in the form that mine has them. What the
  * copy changed afterwards moves along. `ids` has my id for each of the copy's students.
  */
-export function alignCopy(mine: Side, theirs: Side, ids: ReadonlyMap<string, string>): Adjustment[] {
+export function alignCopy(
+  mine: Side,
+  theirs: Side,
+  ids: ReadonlyMap<string, string>,
+): Adjustment[] {
   const myChanges = mine.log.filter(isChange);
   const known = groupBy(myChanges, hashRow);
   const moments = new Set(myChanges.map(getMoment));

@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import pg from 'pg';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
 import { reuseGradings } from '../../../test/e2e/class/reuse-gradings.ts';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
@@ -64,6 +64,18 @@ function listGrades(json: string) {
   );
 }
 
+function listHeld(learners: readonly { id: string; total: number | null }[]): string[] {
+  return learners.filter(({ total }) => total === null).map(({ id }) => id);
+}
+
+function listMarks(json: string) {
+  return JSON.parse(json).learners.map(
+    ({ id, total, extensionDays, comment, lineComments }: Record<string, unknown>) => {
+      return { id, total, extensionDays, comment, lineComments };
+    },
+  );
+}
+
 async function restoreWeek(release: string, kind: string) {
   const dir = createTempDir('released class ');
   cpSync(join(root, 'weeks', `${release}-${kind}`), dir, {
@@ -90,6 +102,7 @@ async function restoreWeek(release: string, kind: string) {
     run,
     released: listGrades(read('grades.json')),
     exportGrades: async () => listGrades(await run('export --format json --out week')),
+    exportMarks: async () => listMarks(await run('export --format json --out week')),
     async execute(sql: string) {
       if (address) return query(address, `set search_path to "class_${location.class}"; ${sql}`);
       const file = new StoreFile(join(dir, 'week/class.db'));
@@ -144,8 +157,10 @@ describe.each(['sqlite', 'postgres'])('a class in %s', (kind) => {
         expect(await week.run(`${regrade} --preview`)).toContain('would change');
         expect(await week.snapshot()).toEqual(before);
         await week.run(regrade);
+        const grades = await week.exportGrades();
+        expect(listHeld(grades)).toEqual(listHeld(week.released));
         // The others have partial points, which depend on the tests of the day.
-        expect((await week.exportGrades()).slice(0, 2)).toEqual(week.released.slice(0, 2));
+        expect(grades.slice(0, 2)).toEqual(week.released.slice(0, 2));
       },
     );
   });
@@ -155,10 +170,24 @@ describe.each(['sqlite', 'postgres'])('a class in %s', (kind) => {
     const roster = join(week.dir, 'roster.csv');
     writeFileSync(roster, readFileSync(roster, 'utf8').replace(',,,Quorum', ',,,Raft'));
     const { err } = await runCourseInProcess(week.dir, ['class', ...regrade.split(' ')]);
-    expect(err).toMatch(/Finn Falk \(finn\) would lose .* 8 points .* the extension "3d"/);
+    expect(err).toContain('Finn Falk (finn) had "Quorum", and now has "Raft".');
     const answered = `${regrade} --answer roster=current`;
     expect(await week.run(`${answered} --preview`)).toMatch(/\(finn\): 8 of 10 -> 0 of 10/);
     expect(await week.run(answered)).toMatch(/\(finn\): 8 of 10 -> 0 of 10/);
+    expect((await week.exportMarks()).slice(-2)).toMatchObject([
+      { id: 'eva', total: 8, extensionDays: 3 },
+      { id: 'finn', total: 0, extensionDays: 0 },
+    ]);
+  });
+
+  it.skipIf(isMissing)('keeps its old tables if its rows cannot be converted', async () => {
+    const week = await restoreWeek('0.12.0-teams', kind);
+    await week.execute("update extensions set members = '!' || members");
+    await expect(openStore(week.out)).rejects.toThrow("record of teams can't be read");
+    await expect(week.execute('select upload_id from overrides')).rejects.toThrow('upload_id');
+    await week.execute('update extensions set members = substr(members, 2)');
+    await (await openStore(week.out)).close();
+    expect(await week.exportMarks()).toEqual(listMarks(week.read('grades.json')));
   });
 
   it.skipIf(isMissing)('loses nothing if its migration stops at the last step', async () => {
@@ -179,19 +208,7 @@ describe.each(['sqlite', 'postgres'])('a class in %s', (kind) => {
 // result of merging it.
 describe.for(['sqlite', 'postgres'])('the teams of a class from 0.11.0 in %s', (kind) => {
   const test = it.skipIf(kind === 'postgres' && !hasPostgres);
-  const listMarks = (json: string) =>
-    JSON.parse(json).learners.map(
-      ({ id, total, extensionDays, comment, lineComments }: Record<string, unknown>) => {
-        return { id, total, extensionDays, comment, lineComments };
-      },
-    );
-
-  async function restoreTeams() {
-    const week = await restoreWeek('0.11.0-teams', kind);
-    const exportMarks = async (out = 'week') =>
-      listMarks(await week.run(`export --format json --out ${out}`));
-    return { ...week, exportMarks };
-  }
+  const restoreTeams = () => restoreWeek('0.11.0-teams', kind);
 
   test.each([
     'history',
@@ -217,6 +234,18 @@ describe.for(['sqlite', 'postgres'])('the teams of a class from 0.11.0 in %s', (
     },
   );
 
+  test.each([
+    ['grade --sandbox auto --answer authors=saved', { total: 7, extensionDays: 3 }],
+    ['override jo start/warm-up none;extend jo none', { total: 0, extensionDays: 0 }],
+  ])('hold the one who left until `%s`', async (commands, marks) => {
+    const week = await restoreTeams();
+    expect(listHeld(await week.exportMarks())).toEqual(['jo']);
+    for (const command of commands.split(';')) await week.run(`${command} --out week`);
+    expect(await week.exportMarks()).toContainEqual(
+      expect.objectContaining({ id: 'jo', ...marks }),
+    );
+  });
+
   test('pass their marks to a newcomer, and take them from someone who moves', async () => {
     const week = await restoreTeams();
     const roster = week
@@ -226,9 +255,111 @@ describe.for(['sqlite', 'postgres'])('the teams of a class from 0.11.0 in %s', (
     writeFileSync(join(week.dir, 'roster.csv'), roster);
     await week.run('grade --answer roster=current --sandbox auto --out week');
     const marks = await week.exportMarks();
+    // Red's points replaced Ben's own 2 only for as long as they reached him.
     expect([marks[1], marks.find(({ id }: ExportedLearner) => id === 'nia')]).toMatchObject([
-      { id: 'ben', total: 2.7, extensionDays: 2, comment: 'Thanks, Ben', lineComments: [] },
+      { id: 'ben', total: 1.8, extensionDays: 2, comment: 'Thanks, Ben', lineComments: [] },
       { total: 7, extensionDays: 3, comment: 'Well done', lineComments: [{ text: 'Why?' }] },
     ]);
+  });
+});
+
+// 0.12.0 gave each team points, and Red, Blue and Pink an extension. Red has comments, and Ben is
+// exempt from its points. Jo is Ivy's confirmed partner. Cy then moved from Red to Blue, Flo brought
+// Green's work and points to Gold, which had its own, and Kit, who sent Pink's work, dropped the
+// class. `copy` has a colleague's changes from before that. merged.json is 0.12.0's result of merging it.
+describe.for(['sqlite', 'postgres'])('the teams of a class from 0.12.0 in %s', (kind) => {
+  const test = it.skipIf(kind === 'postgres' && !hasPostgres);
+  const restoreTeams = () => restoreWeek('0.12.0-teams', kind);
+
+  test.each(['history', 'attempt ada 1', 'grade --sandbox auto'])(
+    'keep their marks and holds after `%s`',
+    async (command) => {
+      const week = await restoreTeams();
+      await week.run(`${command} --out week`);
+      const marks = await week.exportMarks();
+      expect(marks).toEqual(listMarks(week.read('grades.json')));
+      expect(listHeld(marks)).toEqual(['flo', 'gus', 'hal']);
+    },
+  );
+
+  test("have one row for each of their changes, and a record of each upload's authors", async () => {
+    const { data, close } = await openStore((await restoreTeams()).out);
+    onTestFinished(close);
+    const uploads = await data.facts.get('authors');
+    const rows = await data.adjustments.list('overrides');
+    const getName = (id?: string) => uploads.find((one) => one.id === id)?.name;
+    expect(
+      rows.map(({ learner, uploadId, points }) => [getName(uploadId) ?? learner, points]),
+    ).toEqual([
+      ['Ada Abel', 7],
+      ['ben', null],
+      ['Blue', 5],
+      ['Flo Fink', 3],
+      ['Gus Gray', 6],
+      ['Ivy Imhof', 9],
+      ['Kit Kern', 8],
+      ['Ivy Imhof', 8],
+    ]);
+    expect(Object.fromEntries(uploads.map((one) => [one.name, one]))).toMatchObject({
+      'Ada Abel': { authors: ['ada', 'ben'], senders: ['ada'], team: 'Red', named: null },
+      Blue: { authors: ['cy', 'di', 'ed'], senders: [], team: 'Blue', decidedBy: 'evidence' },
+      'Ivy Imhof': { authors: ['ivy', 'jo'], senders: ['ivy'], team: '', decidedBy: 'answer' },
+      'Kit Kern': { authors: ['kit', 'lu', 'max'], senders: ['kit'], team: 'Pink' },
+      'Blue (no files)': { key: '', authors: ['cy', 'di', 'ed'] },
+    });
+  });
+
+  test('keep the author and time of each change', async () => {
+    const week = await restoreTeams();
+    expect(await week.run('history ben --out week')).toMatch(
+      /5 Jan 2027, \S+ UTC {2}lee\n.*set the points to 7, for the team: Read\n.* lee\n.*removed the override/,
+    );
+  });
+
+  test('keep an exemption with its student if her id is corrected', async () => {
+    const week = await restoreTeams();
+    writeFileSync(join(week.dir, 'roster.csv'), week.read('roster.csv').replace('ben,', 'bb,'));
+    await week.run('grade --sandbox auto --out week');
+    expect((await week.exportMarks()).slice(0, 2)).toMatchObject([
+      { id: 'ada', total: 7 },
+      { id: 'bb', total: 10, extensionDays: 3 },
+    ]);
+  });
+
+  test.each(['history', 'grade --sandbox auto'])(
+    'get only the new marks of an older copy after `%s`',
+    async (command) => {
+      const week = await restoreTeams();
+      await week.run(`${command} --out week`);
+      const report = await week.run('merge copy --sandbox auto --out week');
+      expect(report).toContain('Merged 3 changes by kim.');
+      expect(report).toMatch(/1 conflict.*\n {2}Ivy Imhof \(ivy\) and Jo Jung \(jo\), points/);
+      expect(await week.exportMarks()).toEqual(listMarks(week.read('merged.json')));
+    },
+  );
+});
+
+// Ada and Ben of Red submitted different work, so 0.12.0 asked whether the groups are teams. It took
+// Blue for a team, and gave Ed the work that Di sent. Ivy's work names Jo, who has none.
+describe('the open questions of a class from 0.12.0', () => {
+  it('hold the same students', async () => {
+    const week = await restoreWeek('0.12.0-questions', 'sqlite');
+    expect(await week.exportGrades()).toEqual(week.released);
+    expect(listHeld(week.released)).toEqual(['ada', 'ben', 'jo']);
+  });
+
+  it('stay open after a regrade, which no longer guesses that a group is a team', async () => {
+    const week = await restoreWeek('0.12.0-questions', 'sqlite');
+    await week.run('grade --sandbox auto --out week');
+    expect(listHeld(await week.exportGrades())).toEqual(['ada', 'ben', 'ed', 'jo']);
+  });
+
+  it.each([
+    ['--groups teams --answer authors=named', [7, 7, 4.9, 4.9, 7, 7]],
+    ['--groups sections --answer authors=roster', [7, 2.8, 4.9, 0, 7, 0]],
+  ])('are answered by %s', async (answers, totals) => {
+    const week = await restoreWeek('0.12.0-questions', 'sqlite');
+    await week.run(`grade ${answers} --sandbox auto --out week`);
+    expect((await week.exportGrades()).map(({ total }: ExportedLearner) => total)).toEqual(totals);
   });
 });
