@@ -68,12 +68,10 @@ export function deriveAuthors(
     ({ about, remedy }) => about === 'groups' && remedy.includes('--groups teams'),
   );
   const usesGroups = !isAsked && !hasTeamColumn && records.some(isByGroup);
-  const authors = records.map((one) =>
-    isAsked && isByGroup(one) ? { ...one, decidedBy: null } : one,
-  );
+  const authors = records.map((one) => (isAsked && isByGroup(one) ? reopen(one, teams) : one));
   return {
     groups: usesGroups ? 'teams' : groups,
-    ...disputePartners({ authors, questions }, learners),
+    ...disputePartners({ authors, questions }, learners, teams),
   };
 }
 
@@ -113,6 +111,13 @@ function toRecord(
   return origin === 'added' ? { ...record, senders: student ? [student] : [], named: [] } : record;
 }
 
+/** Only a decided upload stays with its authors if its sender has left, or its team has a new name. */
+function reopen(upload: Authorship, teams: ReadonlyMap<string, string>): Authorship {
+  const { senders, team, decidedBy } = upload;
+  const hasSender = senders.length > 0 ? senders.some((id) => teams.has(id)) : team === '';
+  return hasSender && decidedBy === 'evidence' ? { ...upload, decidedBy: null } : upload;
+}
+
 /** A roster can also have a team that's named like the folder of its work. */
 function isFolderTeam({ path, team }: Authorship, setup: ClassSetup | null): boolean {
   if (!setup || !`${path}/`.startsWith(`${team}/`)) return false;
@@ -123,6 +128,7 @@ function isFolderTeam({ path, team }: Authorship, setup: ClassSetup | null): boo
 function disputePartners(
   { authors, questions }: Omit<AuthorFacts, 'groups'>,
   learners: readonly StoredLearner[],
+  teams: ReadonlyMap<string, string>,
 ): Omit<AuthorFacts, 'groups'> {
   const isAboutPartners = ({ about, subject = '', text }: StoredQuestion): boolean =>
     about === 'unread' && partnerSubject.test(subject) && text.includes('partner');
@@ -138,10 +144,7 @@ function disputePartners(
   const isIncomplete = others?.some(isAboutPartners);
   const records = authors.map((upload): Authorship => {
     const found = pairs.filter(({ submitter }) => upload.authors.includes(submitter));
-    if (found.length === 0)
-      return isIncomplete && upload.decidedBy === 'evidence'
-        ? { ...upload, decidedBy: null }
-        : upload;
+    if (found.length === 0) return isIncomplete ? reopen(upload, teams) : upload;
     return {
       ...upload,
       // Senders aren't held, and neither was anyone who had this work.

@@ -90,8 +90,8 @@ async function restoreWeek(release: string, kind: string) {
     await query(address, read('database.sql'));
     writeFileSync(join(dir, 'week/database.json'), JSON.stringify(location));
   }
-  const run = async (command: string) => {
-    const result = await runCourseInProcess(dir, ['class', ...command.split(' ')]);
+  const run = async (command: string, ...args: string[]) => {
+    const result = await runCourseInProcess(dir, ['class', ...command.split(' '), ...args]);
     expect(result.code, `${command}: ${result.err}`).toBeLessThan(2);
     return result.out;
   };
@@ -316,10 +316,11 @@ describe.for(['sqlite', 'postgres'])('the teams of a class from 0.12.0 in %s', (
     );
   });
 
-  test('keep an exemption with its student if her id is corrected', async () => {
+  test('keep an exemption with its student if his id is corrected', async () => {
     const week = await restoreTeams();
     writeFileSync(join(week.dir, 'roster.csv'), week.read('roster.csv').replace('ben,', 'bb,'));
-    await week.run('grade --sandbox auto --out week');
+    const answer = ['--answer', 'student Ben Brandt (bb)=Ben Brandt (ben)'];
+    await week.run('grade --sandbox auto --out week', ...answer);
     expect((await week.exportMarks()).slice(0, 2)).toMatchObject([
       { id: 'ada', total: 7 },
       { id: 'bb', total: 10, extensionDays: 3 },
@@ -356,7 +357,7 @@ describe('the open questions of a class from 0.12.0', () => {
 
   it.each([
     ['--groups teams --answer authors=named', [7, 7, 4.9, 4.9, 7, 7]],
-    ['--groups sections --answer authors=roster', [7, 2.8, 4.9, 0, 7, 0]],
+    ['--groups sections --answer authors=roster', [7, 4, 4.9, 0, 7, 0]],
   ])('are answered by %s', async (answers, totals) => {
     const week = await restoreWeek('0.12.0-questions', 'sqlite');
     await week.run(`grade ${answers} --sandbox auto --out week`);
