@@ -27,7 +27,7 @@ const run = (...args: string[]) => runCourseInProcess(root, ['class', ...args, '
 const exportCsv = () => run('export', '--format', 'csv');
 
 /** Runs a command, checks everyone's total afterwards, and returns the command's output. */
-async function check(totals: number[], ...args: string[]): Promise<string> {
+async function check(totals: (number | null)[], ...args: string[]): Promise<string> {
   const result = await run(...args, ...(/grade|add/.test(args[0]!) ? ['--sandbox', 'auto'] : []));
   const { learners } = JSON.parse((await run('export', '--format', 'json')).out);
   const text = (result.out + result.err).replace(/\s+/g, ' ');
@@ -37,8 +37,8 @@ async function check(totals: number[], ...args: string[]): Promise<string> {
   ).toEqual(totals);
   return text;
 }
-const grade = (totals: number[], path = 'in') =>
-  check(totals, 'grade', path, '--roster', 'roster.csv', '--assignment', 'week.json');
+const grade = (totals: (number | null)[], path = 'in', ...args: string[]) =>
+  check(totals, 'grade', path, '--roster', 'roster.csv', '--assignment', 'week.json', ...args);
 
 /** Packs files with a local time and no zone, as Windows does. */
 function zip(files: Record<string, string | Uint8Array>, day: number, hour = 12): Uint8Array {
@@ -174,22 +174,36 @@ describe.each(Object.entries(submitBy))('a late %s', (_, hand) => {
   it('that penalizes the manual points for on-time work is reported if the last attempt counts', async () => {
     submit(9, bad);
     await grade([0], path);
+    await mark(10, '10');
+    submit(12, good);
+    expect(await grade([8], path)).toContain('Attempt 1 would earn 10 points instead of 8.');
+  });
+
+  it('that earns more than the penalized manual points holds the grade', async () => {
+    submit(9, bad);
+    await grade([0], path);
     await mark(9, '9');
     submit(12, good);
-    expect(await grade([7.2], path)).toContain('Attempt 1 would earn 9 points instead of 7.2.');
+    expect(await grade([null], path)).toMatch(/You gave 9 points .* which earns 8\./);
+    await mark(7.2, '9');
   });
 });
 
-it('treats a late fix from `class add` like any other', async () => {
-  commit(9, bad);
-  await grade([0]);
-  await check([9], 'override', 'ada', 'start/warm-up', '9', '--reason', 'close');
-  expect(await check([7.2], 'add', 'ada', 'warm-up.ts', '--submitted', noon(12))).toContain(
-    'class attempt ada 1',
-  );
-  writeAssignment({ attempts: 'best' });
-  await grade([9]);
-});
+it.each([
+  [10, 8, 'class attempt ada 1'],
+  [9, null, 'What counts for Ada Abel'],
+])(
+  'treats a late fix from `class add` like any other, after %i manual points',
+  async (points, total, advice) => {
+    commit(9, bad);
+    await grade([0]);
+    await check([points], 'override', 'ada', 'start/warm-up', `${points}`, '--reason', 'close');
+    const report = await check([total], 'add', 'ada', 'warm-up.ts', '--submitted', noon(12));
+    expect(report).toContain(advice);
+    writeAssignment({ attempts: 'best' });
+    await grade([points]);
+  },
+);
 
 it("doesn't make an archive late when it's overwritten with new comments", async () => {
   for (const [day, code, total] of [
@@ -206,7 +220,7 @@ describe('class attempt --submitted', () => {
   it("conflicts with a colleague's time for the same upload, set through a teammate", async () => {
     writeFiles(root, { 'roster.csv': 'id,name,team\nada,Ada Abel,A\nben,Ben Berg,A' });
     commit(13, good);
-    await grade([7, 7]);
+    await grade([7, 7], 'in', '--groups', 'teams');
     cpSync(join(root, out), join(root, 'copy'), { recursive: true });
     await run('attempt', 'ada', '--submitted', noon(9));
     out = 'copy';
@@ -230,7 +244,9 @@ describe('class attempt --submitted', () => {
     });
     const others = { 'colecyd_LATE_43_901_a.zip': handIn(good, 12) };
     const first = download({ ...others, 'abelada_LATE_41_902_a.zip': handIn(good, 9) }, 15);
-    expect(await grade([9, 9, 8], first)).toContain('class attempt ada --submitted TIME');
+    expect(await grade([9, 9, 8], first, '--groups', 'teams')).toContain(
+      'class attempt ada --submitted TIME',
+    );
     await check([7, 7, 8], 'attempt', 'ada', '--submitted', noon(13));
     // Cyd's ordinary late work needs no warning either.
     expect(await exportCsv()).toMatchObject({
