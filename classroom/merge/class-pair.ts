@@ -9,6 +9,7 @@ import type { Authorship } from '../store/authorship.ts';
 import { mapStudents } from '../store/authorship.ts';
 import type { ChoiceRow } from '../store/hash-row.ts';
 import { hashRow, isChoice } from '../store/hash-row.ts';
+import { alignCopy } from '../store/migration/align-copy.ts';
 import {
   type ClassSnapshot,
   formatStudent,
@@ -35,8 +36,9 @@ export async function pairClasses(course: OpenedClass, copy: OpenedClass): Promi
       "Pass the same week's folder as --out. If you replaced this week's assignment, grade the copy with the new one too.",
     );
   const mine = await readSnapshot(course);
-  const theirs = await readSnapshot(copy);
-  const ids = matchStudents(mine, theirs);
+  const stored = await readSnapshot(copy);
+  const ids = matchStudents(mine, stored);
+  const theirs = { ...stored, log: alignCopy(mine, stored, ids) };
   const isCopy =
     (await course.store.data.raw.getCreatedMs()) === (await copy.store.data.raw.getCreatedMs());
   if (ids.size > 0 && isCopy) {

@@ -20,6 +20,8 @@ export interface ClassStore {
   readonly database?: string;
   /** True if nothing may be written, not even to a cache. */
   readonly isReadOnly?: boolean;
+  /** True if an older release wrote the class's file. Reading it must then leave its pages alone. */
+  readonly isOlder?: boolean;
   /** Closes the store. A copy's changes are discarded. */
   close(): Promise<void>;
 }

@@ -78,9 +78,11 @@ function openFile(path: string, name: string, now: () => number): FileStore {
   const file = new StoreFile(path, name);
   const tables = new SqliteDatabase(file);
   let migrated = Promise.resolve();
+  let isOlder = false;
   try {
     file.configure();
-    if (file.predatesAuthors()) migrated = migrateWithRows(file, tables, name);
+    isOlder = file.predatesAuthors();
+    if (isOlder) migrated = migrateWithRows(file, tables, name);
     else file.migrate();
   } catch (error) {
     file.close();
@@ -94,7 +96,7 @@ function openFile(path: string, name: string, now: () => number): FileStore {
       () => file.close(),
       () => {},
     );
-  return { tables, data, queue, migrated, close };
+  return { tables, data, queue, migrated, isOlder, close };
 }
 
 async function migrateWithRows(file: StoreFile, tables: Database, name: string): Promise<void> {

@@ -5,7 +5,7 @@ import { writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 
-it('warns about the old feedback that a killed command left behind', async () => {
+it('replaces the old feedback that a killed command left behind', async () => {
   const folder = createTempDir('export ');
   const run = (args: string) => runCourseInProcess(folder, `class ${args} --out out`.split(' '));
   writeFiles(folder, {
@@ -19,8 +19,6 @@ it('warns about the old feedback that a killed command left behind', async () =>
   const updated = read('feedback/ada.md');
   writeFiles(folder, Object.fromEntries(pages));
   expect(read('feedback/ada.md')).not.toBe(updated);
-  expect((await run('export --format csv')).err).toContain('npx course class report --out out');
-  await run('report');
   expect((await run('export --format csv')).err).toBe('');
   expect(read('feedback/ada.md')).toBe(updated);
 });

@@ -1,4 +1,4 @@
-import { exportFormats, formatOutOption } from '../../../classroom/index.ts';
+import { exportFormats } from '../../../classroom/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { type ExitCode, exitCode } from '../../exit-code.ts';
@@ -38,10 +38,7 @@ export async function classExport(options: ClassExportOptions): Promise<ExitCode
     for (const remark of exported.remarks)
       printText(`${escapeControlChars(remark)}\n`, process.stderr);
     // A command that was killed may have saved new points, but not the pages that show them.
-    if (!(await course.snapshotPages()).isCurrent())
-      logStatus(
-        `The feedback pages may not show these grades. Before you share them, run: npx course class report ${formatOutOption(options.out)}`,
-      );
+    if (!course.store.isOlder) await (await course.snapshotPages()).catchUp(logStatus);
     return exported.complete ? exitCode.success : exitCode.notPassed;
   });
 }
