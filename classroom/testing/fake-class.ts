@@ -9,7 +9,9 @@ import { type AuthorAnswer, applyAuthorAnswers } from '../authors/author-answers
 import { AuthorLog } from '../authors/author-log.ts';
 import { EvidenceReader } from '../authors/read-evidence.ts';
 import { RosterTeams } from '../authors/roster-teams.ts';
+import { createTeamContext, noAuthorHistory } from '../discovery/share-uploads.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
+import type { MatchedLearner } from '../matching/match-learners.ts';
 import { OpenedClass } from '../opened-class.ts';
 import type { Override } from '../store/adjustments.ts';
 import type { Authorship } from '../store/authorship.ts';
@@ -175,13 +177,15 @@ export class FakeClass extends OpenedClass {
     answers: readonly AuthorAnswer[],
   ): Promise<Authorship[]> {
     const { data } = this.store;
-    const teams = new RosterTeams(students);
-    const context = {
-      teams,
-      regrouped: teams.listRegrouped(new RosterTeams(await data.learners())),
-      unconfirmed: new Set<string>(),
-      rosterAnswer: answers.find(([subject]) => subject === 'roster')?.[1] ?? 'current',
-    };
+    const context = createTeamContext(
+      students.map((person) => ({ person, inRoster: true }) as MatchedLearner),
+      { ...noAuthorHistory, teams: new RosterTeams(await data.learners()) },
+      {
+        groups: 'teams',
+        rosterAnswer: answers.find(([subject]) => subject === 'roster')?.[1] ?? 'current',
+      },
+    );
+    const { teams } = context;
     const files = uploads.map(toFile);
     const paths = new Set(files.map(({ name }) => name));
     const log = new AuthorLog(await data.facts.get('authors'), paths);

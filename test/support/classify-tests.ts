@@ -32,6 +32,7 @@ export const integrationModules = {
   course: [
     'bin/testing/run-course-in-process.ts',
     'bin/testing/course-process.ts',
+    'bin/testing/team-week.ts',
     'bin/testing/two-computers.ts',
   ],
   recording: ['grader/simulation/testing/simulation-harness.ts'],
@@ -45,7 +46,7 @@ const isolationPatterns = [
   /\bvi\.(mock|doMock|resetModules|stubEnv|stubGlobal)\(/,
   /\bprocess\.(chdir\(|emit\(|env(\.\w+)? = )/,
   /\bsetFlagsFromString\(/,
-  /\/(run-course-in-process|suite-require|collect-suite|fake-course)\.ts'/,
+  /\/(run-course-in-process|team-week|suite-require|collect-suite|fake-course)\.ts'/,
 ];
 
 /** A test file that lives next to the code it tests. */

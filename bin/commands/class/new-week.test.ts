@@ -10,7 +10,10 @@ import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
+import { reuseGradings } from '../../../test/e2e/class/reuse-gradings.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
+
+reuseGradings();
 
 const warmUp = readCatalog(courseRoot).find(({ id }) => id === 'start/warm-up')!;
 
@@ -122,6 +125,7 @@ describe('a class without --assignment', () => {
 describe("last week's --groups", () => {
   const roster = 'id,group\nada,A\nben,A\ncy,B\ndev,B\n';
   const question = "Are the roster's groups teams";
+  const asked = { code: 1, out: expect.stringContaining(question) };
   const everyone = 'ada ben cy dev';
 
   function gradeWeek(week: number, uploaders: string, options = '') {
@@ -137,43 +141,38 @@ describe("last week's --groups", () => {
     ['teams', 'ada cy'],
     ['teams', everyone],
     ['sections', everyone],
-  ])('is reused and shown for %s, with uploads from %s', async (meaning, uploaders) => {
+  ])("isn't reused for %s with uploads from %s, but this week's is", async (meaning, uploaders) => {
     await gradeWeek(1, uploaders, `--groups ${meaning}`);
-    const { out } = await gradeWeek(2, uploaders);
-    expect(out).toContain(`count as ${meaning}, as they do in results/week-1`);
-    expect(out).not.toContain(question);
-    expect((await gradeWeek(2, uploaders)).out).toContain(`groups as ${meaning}`);
+    expect(await gradeWeek(2, uploaders)).toEqual(asked);
+    await gradeWeek(2, uploaders, `--groups ${meaning}`);
+    const { code, out } = await gradeWeek(2, uploaders);
+    expect([code, out]).toEqual([0, expect.stringContaining(`groups as ${meaning}`)]);
   });
 
-  it.skipIf(!findPostgres())('is reused in PostgreSQL', async () => {
+  it.skipIf(!findPostgres())("isn't reused in PostgreSQL", async () => {
     const database = await startDatabase();
     await gradeWeek(1, 'ada cy', `--groups teams ${database}`);
-    expect((await gradeWeek(2, 'ada cy', database)).out).toContain('count as teams');
+    expect(await gradeWeek(2, 'ada cy', database)).toEqual(asked);
   });
 
-  it('survives a student joining and another leaving', async () => {
+  it("doesn't keep a week from changing its own answer", async () => {
     await gradeWeek(1, 'ada cy', '--groups teams');
-    writeFiles(folder, { 'roster.csv': roster.replace('dev', 'eve') });
-    expect((await gradeWeek(2, 'ada cy')).code).toBe(0);
-  });
-
-  it('can be overridden, and weeks that disagree are no guide', async () => {
-    await gradeWeek(1, 'ada cy', '--groups teams');
-    await gradeWeek(2, 'ada cy');
+    await gradeWeek(2, 'ada cy', '--groups teams');
     expect((await gradeWeek(2, 'ada cy', '--groups sections')).out).toContain('not submitted 2');
-    expect((await gradeWeek(3, 'ada cy')).out).toContain(question);
+    expect(await gradeWeek(3, 'ada cy')).toEqual(asked);
   });
 
   it.each([
     ['teams now work alone', 'teams', 'ada cy', everyone, roster],
     ['sections now submit once', 'sections', everyone, 'ada cy', roster],
+    ['one student replaces another', 'teams', 'ada cy', 'ada cy', roster.replace('dev', 'eve')],
     ['the groups are new', 'teams', 'ada cy', 'ada cy', roster.replaceAll(',A', ',C')],
     ['students moved', 'teams', 'ada cy', 'ada cy', 'id,group\nada,A\nben,B\ncy,B\ndev,A\n'],
     ['the column is now "team"', 'sections', everyone, everyone, roster.replace('group', 'team')],
   ])('is asked again if %s', async (_, meaning, before, now, newRoster) => {
     await gradeWeek(1, before, `--groups ${meaning}`);
     writeFiles(folder, { 'roster.csv': newRoster });
-    expect(await gradeWeek(2, now)).toEqual({ code: 1, out: expect.stringContaining(question) });
+    expect(await gradeWeek(2, now)).toEqual(asked);
   });
 });
 

@@ -3,8 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
+import { reuseGradings } from '../../../test/e2e/class/reuse-gradings.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
+
+reuseGradings();
 
 const exercise = 'start/warm-up';
 const code = (author: string) => `export function chooseNode() {\n  return "${author}";\n}\n`;
@@ -21,8 +24,8 @@ function runIn(out: string, command: string, ...args: string[]) {
   return runCourseInProcess(folder, ['class', command, ...args, '--out', out, ...sandbox], env);
 }
 const run = (command: string, ...args: string[]) => runIn('week-1', command, ...args);
-const gradeFirst = (out: string) =>
-  runIn(out, 'grade', 'in', '--roster', 'roster.csv', '--assignment', 'week.json');
+const inputs = ['in', '--roster', 'roster.csv', '--assignment', 'week.json'];
+const gradeFirst = (out: string) => runIn(out, 'grade', ...inputs, '--groups', 'teams');
 const setPoints = (name: string, points: string, ...args: string[]) =>
   run('override', name, exercise, points, '--reason', 'Read', '--no-late-penalty', ...args);
 const readRows = () =>
@@ -45,6 +48,9 @@ function regrade(teams: string, ...args: string[]) {
   return run('grade', ...args);
 }
 const changeTeams = (teams: string) => regrade(teams, '--answer', 'roster=current');
+/** Also says that the roster is right about the uploads whose senders have moved. */
+const moveWork = (teams: string) =>
+  regrade(teams, '--answer', 'roster=current', '--answer', 'authors=roster');
 
 async function markBoth() {
   await setPoints('red', '7');
@@ -73,8 +79,6 @@ describe("a team's marks", () => {
     ['a student joins', 'Red Red Blue Blue Green Red', [7, 7, 4, 4, 0, 7]],
     ['a student leaves', 'Red - Blue Blue Green -', [7, 0, 4, 4, 0, 0]],
     ['two members swap', 'Red Blue Blue Red Green -', [7, 4, 4, 7, 0, 0]],
-    ['two uploaders swap', 'Blue Red Red Blue Green -', [7, 4, 4, 7, 0, 0]],
-    ['the uploader goes on alone', '- Red Blue Blue Green -', [7, 0, 4, 4, 0, 0]],
     ['the teams swap names', 'Blue Blue Red Red Green -', [7, 7, 4, 4, 0, 0]],
     ['the uploader drops the class', 'x Red Blue Blue Green Red', [7, 4, 4, 0, 7]],
   ])('follow its work when %s, and come back', async (_, teams, totals) => {
@@ -82,6 +86,15 @@ describe("a team's marks", () => {
     expect(await changeTeams(teams)).toMatchObject({ code: 0 });
     expect(await readTotals()).toEqual(totals);
     await changeTeams(firstTeams);
+    expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 0]);
+  });
+
+  it('follow an uploader who goes on alone, if the teacher says so, and come back', async () => {
+    await markBoth();
+    expect(await changeTeams('- Red Blue Blue Green -')).toMatchObject({ code: 1 });
+    expect(await run('grade', '--answer', 'authors=roster')).toMatchObject({ code: 0 });
+    expect(await readTotals()).toEqual([7, 0, 4, 4, 0, 0]);
+    await moveWork(firstTeams);
     expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 0]);
   });
 
@@ -94,7 +107,7 @@ describe("a team's marks", () => {
     };
     await writeZip(join(folder, 'new.zip'), files);
     await run('grade', 'new.zip');
-    expect(await regrade('Red Red Blue Blue Green Red')).toMatchObject({ code: 0 });
+    expect(await changeTeams('Red Red Blue Blue Green Red')).toMatchObject({ code: 0 });
     expect((await readRows())[5]).toMatchObject({ total: 7, cells: [{ attempts: 2 }] });
   });
 
@@ -113,7 +126,7 @@ describe("a team's marks", () => {
     await run('attempt', 'ada', ben!);
     await setPoints('ada', '7', '--team');
     await run('attempt', 'ada', 'none');
-    await changeTeams('Red Gold Blue Blue Green Gold');
+    await moveWork('Red Gold Blue Blue Green Gold');
     expect(await readTotals()).toEqual([0, 7, 0, 0, 0, 7]);
   });
 
@@ -121,18 +134,19 @@ describe("a team's marks", () => {
     await markBoth();
     writeFiles(folder, { [`in/Ada Abel/${exercise}.ts`]: code('Ada again') });
     renameSync(join(folder, 'in/Cy Cole'), join(folder, 'in/1003'));
-    await changeTeams('Blue Red Red Blue Green -');
+    await moveWork('Blue Red Red Blue Green -');
     expect(await readTotals()).toEqual([7, 4, 4, 7, 0, 0]);
   });
 
-  it('follow its name until there is work, and then the work', async () => {
+  it('follow its name until there is work, and then wait for an answer about both', async () => {
     await run('extend', 'green', '3d');
     await changeTeams('Red Red Blue Blue Green Green');
     await changeTeams('Red Red Blue Blue Lime Lime');
     expect(await readDays()).toEqual([0, 0, 0, 0, 3, 3]);
     writeFiles(folder, { [`in/Ed Ernst/${exercise}.ts`]: code('Ed') });
     await run('grade');
-    await changeTeams('Red Red Blue Blue - Lime');
+    expect(await changeTeams('Red Red Blue Blue - Lime')).toMatchObject({ code: 1 });
+    await run('grade', '--answer', 'Ed Ernst=1005', '--answer', 'Green (no files)=1005');
     expect(await readDays()).toEqual([0, 0, 0, 0, 3, 0]);
   });
 
@@ -147,7 +161,8 @@ describe("a team's marks", () => {
     await run('extend', 'red', '3d');
     writeFiles(folder, { [`in/Ben Brandt/${exercise}.ts`]: code('Ben') });
     await run('grade', '--groups', 'teams');
-    await changeTeams('Red - Blue Blue Green -');
+    expect(await changeTeams('Red - Blue Blue Green -')).toMatchObject({ code: 1 });
+    await run('grade', '--answer', 'authors=saved');
     expect(await readDays()).toEqual([3, 3, 0, 0, 0, 0]);
   });
 
@@ -177,7 +192,7 @@ describe("a team's marks", () => {
 
   it('wait if a team is left with two, until the teacher chooses', async () => {
     await markBoth();
-    const { code, out } = await changeTeams('Red Red Red Red Green -');
+    const { code, out } = await moveWork('Red Red Red Red Green -');
     expect([code, await readTotals()]).toEqual([1, ['?', '?', '?', '?', 0, 0]]);
     expect(out.split('Questions for you')[1]!.match(/What counts for/g)).toHaveLength(1);
     const [, command] = /class override (\S+ \S+ 4 .*) --out/.exec(out)!;
@@ -188,7 +203,7 @@ describe("a team's marks", () => {
   it("can be chosen without losing a teammate's own points", async () => {
     await markBoth();
     await setPoints('di', '3');
-    const { out } = await changeTeams('Red Red Red Red Green -');
+    const { out } = await moveWork('Red Red Red Red Green -');
     for (const [, command] of out.matchAll(/class override (\S+ \S+ 4 .*) --out/g))
       await run('override', ...command!.split(' '));
     expect(await readTotals()).toEqual([4, 4, 4, 3, 0, 0]);
@@ -221,6 +236,31 @@ describe('a merge', () => {
     expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 3]);
   });
 
+  it("replaces a member's own points that the colleague saw, but not a newcomer's own", async () => {
+    await setPoints('ben', '3');
+    await runIn('kim', 'merge', 'week-1');
+    await markCopy('red', '7');
+    await runIn('kim', 'extend', 'red', '2d');
+    await setPoints('flo', '9');
+    await run('extend', 'flo', '5d');
+    await changeTeams('Red Red Blue Blue Green Red');
+    await run('merge', 'kim');
+    await run('grade', '--answer', 'authors=roster');
+    expect(await readTotals()).toEqual([7, 7, 0, 0, 0, 9]);
+    expect(await readDays()).toEqual([2, 2, 0, 0, 0, 5]);
+  });
+
+  it('recognizes points that both copies have, although the team differs by now', async () => {
+    await setPoints('red', '7');
+    await runIn('kim', 'merge', 'week-1');
+    await changeTeams('Pink - Blue Blue Green Pink');
+    await run('grade', '--answer', 'authors=roster');
+    expect((await run('merge', 'kim')).out).toContain('Nothing new');
+    await markCopy('red', '5');
+    expect(await run('merge', 'kim')).toMatchObject({ code: 0 });
+    expect(await readTotals()).toEqual([5, 0, 0, 0, 0, 5]);
+  });
+
   it('keeps two teams apart that emailed the same file', async () => {
     writeFiles(folder, { 'warm-up.ts': code('Both') });
     const time = ['--submitted', '2099-03-09T12:00:00Z'];
@@ -231,12 +271,14 @@ describe('a merge', () => {
     expect(await readTotals()).toEqual([7, 7, 0, 0, 0, 0]);
   });
 
-  it('settles a conflict for good when the team has gained other work', async () => {
+  it('asks about points for two uploads of one team, and settles that for good', async () => {
     await markCopy('red', '7');
-    await changeTeams('Red Red Red Red Green -');
+    await moveWork('Red Red Red Red Green -');
     await run('attempt', 'ada', /Attempt (\d) is "Cy/.exec((await run('attempt', 'ada')).out)![1]!);
     await setPoints('ada', '5', '--team');
-    await run('merge', 'kim', '--keep', 'theirs');
+    expect((await run('merge', 'kim')).out).toContain('What counts for');
+    expect(await readTotals()).toEqual(['?', '?', '?', '?', 0, 0]);
+    await setPoints('red', '7');
     expect(await readTotals()).toEqual([7, 7, 7, 7, 0, 0]);
     await runIn('kim', 'merge', 'week-1');
     expect(await run('merge', 'kim')).toMatchObject({ code: 0 });
@@ -267,13 +309,13 @@ describe('the work of a member who drops the class', () => {
   const dropAda = (...args: string[]) => regrade('x Red Blue Blue Green -', ...args);
   const countAttempts = async () => (await readRows()).map(({ cells }) => cells[0]!.attempts);
 
-  /** Ben takes the work along if Red dissolves, and it comes back with him. */
+  /** It's a question who gets the work if Red dissolves, and taking that back gives it to Ben. */
   async function expectToStayWithRed() {
     const [red, blue] = await countAttempts();
     await changeTeams('x Blue Blue Blue Green -');
     await run('grade', '--answer', 'roster=previous');
     expect((await countAttempts()).slice(0, 3)).toEqual([red, blue, blue]);
-    await changeTeams('x Blue Blue Red Green -');
+    await moveWork('x Blue Blue Red Green -');
     expect((await countAttempts())[2]).toBe(red);
     const [ben, cy] = await readRows();
     expect(ben!.cells[0]!.job).toBe(cy!.cells[0]!.job);
@@ -342,7 +384,7 @@ describe('an upload that its author has replaced', () => {
     };
     await upload('first.zip', 501, 502);
     await upload('second.zip', 503, 504);
-    await changeTeams('Red - Blue Blue Green -');
+    await moveWork('Red - Blue Blue Green -');
     expect((await listAttempts('ben')).match(/submission_\d+/g)).toEqual([
       'submission_502',
       'submission_504',
@@ -360,12 +402,12 @@ describe('an upload that its author has replaced', () => {
 describe("a week's saved teams", () => {
   const swapped = 'Red Blue Blue Red Green -';
 
-  it('only change once the teacher has seen who gets which work', async () => {
+  it('only change once the teacher has seen who has moved', async () => {
     await markBoth();
     const { code, err } = await regrade(swapped);
     expect(code).toBe(2);
     expect(err.replace(/\s+/g, ' ')).toContain(
-      `Ben Brandt (1002) would get the work in "Cy Cole" and 4 points for ${exercise}, instead of the work in "Ada Abel" and 7 points for ${exercise}.`,
+      'Ben Brandt (1002) had "Red", and now has "Blue". Di Dorn (1004) had "Blue", and now has "Red".',
     );
     expect(await run('grade', '--answer', 'roster=saved')).toMatchObject({ code: 0 });
     expect(await run('grade')).toMatchObject({ code: 0 });
@@ -384,12 +426,15 @@ describe("a week's saved teams", () => {
   it.each([
     ['a team has a new name', 'Ruby Ruby Blue Blue Green -'],
     ['a name is spelled differently', 'Red red BLUE Blue Green -'],
-    ['only students without work move', 'Red Red Blue Blue - Green'],
     ['a student drops the class', 'Red x Blue Blue Green -'],
   ])('raise no question if %s', async (_, teams) => {
     await markBoth();
     expect(await regrade(teams)).toMatchObject({ code: 0 });
     expect((await readTotals())[0]).toBe(7);
+  });
+
+  it('raise the question even if only students without work move', async () => {
+    expect(await regrade('Red Red Blue Blue - Green')).toMatchObject({ code: 2 });
   });
 
   it.each([
@@ -408,7 +453,8 @@ describe("a week's saved teams", () => {
   it("get a late upload, although next week's teams moved no grade before it came", async () => {
     writeTeams('Red Red Blue Blue Green Green');
     await gradeFirst('week-2');
-    expect(await run('grade')).toMatchObject({ code: 0 });
+    expect(await run('grade')).toMatchObject({ code: 2 });
+    expect(await run('grade', '--answer', 'roster=saved')).toMatchObject({ code: 0 });
     writeFiles(folder, { [`in/Ed Ernst/${exercise}.ts`]: code('Ed') });
     await run('grade');
     expect((await readRows()).map(({ cells }) => cells[0]!.attempts)).toEqual([1, 1, 1, 1, 1, 0]);

@@ -5,8 +5,11 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } 
 import { applyMarkRequest } from '../../../classroom/marking/apply-mark-request.ts';
 import { getWorkView } from '../../../classroom/marking/marking-view.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
+import { reuseGradings } from '../../../test/e2e/class/reuse-gradings.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
+
+reuseGradings();
 
 const exercise = 'start/warm-up';
 const code = 'export function chooseNode() {\n  return "nowhere";\n}\n';
@@ -51,7 +54,7 @@ beforeAll(async () => {
     'week.json': JSON.stringify({ exercises: { [exercise]: 10 }, due: '2020-03-10T12:00:00Z' }),
     'roster.csv': roster,
   });
-  expect(await grade('week')).toMatchObject({ code: 0 });
+  expect(await grade('week', '--groups', 'teams')).toMatchObject({ code: 0 });
 });
 beforeEach(() => {
   folder = mkdtempSync(join(root, 'test '));

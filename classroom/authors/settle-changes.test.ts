@@ -1,13 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { Override } from '../store/adjustments.ts';
 import { FakeClass } from '../testing/fake-class.ts';
-import { fakeRules } from '../testing/fake-rows.ts';
+import { settleOverrides } from './settle-changes.ts';
 
 const roster = 'Red: ada ben, Blue: cy';
-const joined = 'Red: ada ben cy';
 const uploads = ['ada.zip', 'cy.zip'];
+const held = { ada: 'held', ben: 'held', cy: 'held' };
 
-/** Runs commands such as `Red 7, ada none`. The step `join` moves Cy and her upload to Red. */
+/** Moves Cy to Red, and says that all three wrote both uploads. */
+const join = (week: FakeClass) => week.regrade('Red: ada ben cy', undefined, ['authors=roster']);
+
+/** Runs commands such as `Red 7, ada none, join`. */
 async function runSteps(
   steps: string,
   run: (week: FakeClass, name: string, value: number | null) => Promise<unknown>,
@@ -15,19 +18,18 @@ async function runSteps(
   const week = await FakeClass.open(roster, uploads);
   for (const step of steps.split(', ')) {
     const [name, value] = step.split(' ');
-    if (step === 'join') await week.regrade(joined);
+    if (step === 'join') await join(week);
     else await run(week, name!, value === 'none' ? null : Number(value));
   }
   return week;
 }
-
-const held = { ada: 'held', ben: 'held', cy: 'held' };
 
 describe('manual points', () => {
   it.each([
     ["a member's own beat the team's", 'Red 7, ada 9', { ada: 9, ben: 7 }],
     ["the team's replace a member's own", 'ada 9, Red 7', { ada: 7, ben: 7 }],
     ["the team's newer ones replace its older ones", 'Red 7, Red 8', { ada: 8, ben: 8 }],
+    ["replaced own ones don't come back", 'ada 9, Red 7, Red 8', { ada: 8, ben: 8 }],
     ['removing them for the team removes all', 'Red 7, ada 9, Red none', {}],
     ["removing a member's own restores the team's", 'Red 7, ada 9, ada none', { ada: 7, ben: 7 }],
     ["removing the team's for one member makes an exception", 'Red 7, ada none', { ben: 7 }],
@@ -37,6 +39,7 @@ describe('manual points', () => {
     ['two equal marks count', 'Red 7, Blue 7, join', { ada: 7, ben: 7, cy: 7 }],
     ['a removed mark is no rival', 'Red 7, Blue 5, Blue none, join', { ada: 7, ben: 7, cy: 7 }],
     ['a new mark settles two', 'Red 7, Blue 5, join, Red 6', { ada: 6, ben: 6, cy: 6 }],
+    ['and they stay settled', 'Red 7, Blue 5, join, Red 6, Red 4', { ada: 4, ben: 4, cy: 4 }],
     ['removing them settles two', 'Red 7, Blue 5, join, Red none', {}],
     ["a member's own settle only her grade", 'Red 7, Blue 5, join, cy 6', { ...held, cy: 6 }],
   ])('%s: %s', async (_, steps, expected) => {
@@ -52,21 +55,21 @@ describe('manual points', () => {
     const week = await FakeClass.open(roster, uploads);
     await week.override('Red', 7, red);
     await week.override('Blue', 7, blue);
-    await week.regrade(joined);
+    await join(week);
     expect(await week.readPoints()).toEqual(held);
   });
 
   it('a half that was marked after a split holds the grade when the team reunites', async () => {
     const week = await FakeClass.open(roster, ['ada.zip', 'ben.zip']);
     await week.override('Red', 7);
-    await week.regrade('Pink: ada, Red: ben, Blue: cy');
+    await week.regrade('Pink: ada, Red: ben, Blue: cy', undefined, ['authors=roster']);
     await week.override('Pink', 5);
-    await week.regrade(roster);
+    await week.regrade(roster, undefined, ['authors=roster']);
     expect(await week.readPoints()).toEqual({ ada: 'held', ben: 'held' });
   });
 
   async function listAdasPoints(week: FakeClass): Promise<string[]> {
-    const active = await readActiveOverrides(week.store.data);
+    const { active } = settleOverrides(await week.store.data.listCurrentChanges('overrides'));
     return active
       .filter(({ learner }) => learner === 'ada')
       .map(({ group, points }) => `${group ?? 'all'} ${points}`)
@@ -77,7 +80,7 @@ describe('manual points', () => {
     const week = await FakeClass.open(roster, uploads);
     await week.override('Red', 7);
     await week.override('Red', 1, { group: 'a' });
-    await week.regrade(roster, ['ada.zip', 'ben.zip']);
+    await week.upload('ben.zip');
     await week.override('Red', 2, { group: 'b' });
     expect(await listAdasPoints(week)).toEqual(['a 1', 'all 7', 'b 2']);
   });
@@ -86,25 +89,12 @@ describe('manual points', () => {
     const week = await FakeClass.open(roster, uploads);
     await week.override('Red', 1, { group: 'a' });
     await week.override('Blue', 2, { group: 'a' });
-    await week.regrade(joined);
+    await join(week);
     await week.override('Red', 3, { group: 'b' });
-    expect(await listAdasPoints(week), 'another group settles nothing').toEqual(['b 3']);
+    expect(await week.readPoints(), 'another group settles nothing').toEqual(held);
     await week.override('Red', 6);
     expect(await week.readPoints()).toEqual({ ada: 6, ben: 6, cy: 6 });
-    expect(await listAdasPoints(week), 'still on record').toEqual(['a 1', 'a 2', 'all 6', 'b 3']);
     expect((await week.gradebook()).questions).toEqual([]);
-  });
-
-  it.each<[string, Partial<Override>]>([
-    ['exercise', { exercise: 'etcd/lease' }],
-    ['test group', { group: 'a' }],
-  ])("own points for another %s don't prevent an exception", async (_, other) => {
-    const exercises = [...fakeRules.exercises, { id: 'etcd/lease', title: 'Lease', points: 10 }];
-    const week = await FakeClass.open(roster, uploads, { ...fakeRules, exercises });
-    await week.override('Red', 7);
-    await week.override('ada', 1, other);
-    await week.override('ada', null);
-    expect(await week.readPoints()).toEqual({ ben: 7 });
   });
 });
 
@@ -130,9 +120,9 @@ describe('extensions, in days', () => {
   it("a new one replaces the old team's, even after that team has split", async () => {
     const week = await FakeClass.open(roster, ['ada.zip', 'ben.zip']);
     await week.extend('Red', 5);
-    await week.regrade('Red: ada, Blue: ben cy');
+    await week.regrade('Red: ada, Blue: ben cy', undefined, ['authors=saved']);
     await week.extend('Red', 2);
-    expect(await week.readExtensions()).toEqual({ ada: '2d', ben: '5d', cy: '5d' });
+    expect(await week.readExtensions()).toEqual({ ada: '2d', ben: '5d' });
     expect((await week.gradebook()).questions).toEqual([]);
   });
 
@@ -173,44 +163,5 @@ describe('overall comments, by number', () => {
   ])('%s: %s', async (_, steps, expected) => {
     const week = await runSteps(steps, (one, name, n) => one.comment(name, n ? `${n}` : null));
     expect(await week.readComments()).toEqual(expected);
-  });
-});
-
-describe("a team's adjustment from 0.11.0, which didn't record the work", () => {
-  const old = { learner: 'ada', team: { name: 'Gold', members: ['ada', 'cy'] }, reason: '' };
-  const oldPoints = { ...old, exercise: 'etcd/watch', points: 4 };
-
-  it('holds the grade of a student who has left that team, until she is marked again', async () => {
-    const week = await FakeClass.open(roster, uploads);
-    await week.store.data.adjustments.append('overrides', oldPoints);
-    expect(await week.readPoints()).toEqual({ ada: 'held' });
-    await week.override('Red', 7);
-    expect(await week.readPoints()).toEqual({ ada: 7, ben: 7 });
-  });
-
-  it("isn't settled by the points of a team that she joins", async () => {
-    const week = await FakeClass.open(roster, uploads);
-    await week.store.data.adjustments.append('overrides', oldPoints);
-    await week.regrade('Red: ada, Blue: ben, Green: cy', ['ben.zip']);
-    await week.override('Blue', 7);
-    await week.regrade('Blue: ada ben, Green: cy');
-    expect(await week.readPoints()).toEqual({ ada: 'held', ben: 7 });
-  });
-
-  it('replaces the earlier points that she was given', async () => {
-    const week = await FakeClass.open(roster, uploads);
-    await week.override('Red', 7);
-    await week.store.data.adjustments.append('overrides', { ...oldPoints, points: null });
-    expect(await week.readPoints()).toEqual({ ben: 7 });
-  });
-
-  it("asks about her extension, and doesn't show her that team's comment", async () => {
-    const week = await FakeClass.open(roster, uploads);
-    const { adjustments } = week.store.data;
-    const { reason: _, ...comment } = old;
-    await adjustments.append('extensions', { ...old, extension: { days: 2 }, text: '2d' });
-    await adjustments.append('overall_comments', { ...comment, text: 'Well done' });
-    expect((await week.gradebook()).questions).toMatchObject([{ learners: ['ada'] }]);
-    expect(await week.readComments()).toEqual({});
   });
 });
