@@ -23,7 +23,8 @@ async function enroll(root: string, entries: string[], version: number, bensTeam
     'r.csv': `id,name,team\nada,Ada Abel,Quorum\nben,Ben Berg,${bensTeam}\ncem,Cem Can,Raft`,
   });
   const inputs = { roster: join(root, 'r.csv'), assignment: join(root, 'a.json') };
-  const answer = { roster: 'current' };
+  // The second answer is for Ben's own uploads, which could also stay with his old team.
+  const answer = { roster: 'current', authors: 'roster' };
   const run = await prepareRun({ out, submissions, groups: 'teams', answer, ...inputs }, catalog);
   const course = await CourseClass.openOrCreate(out, catalog);
   await run.enroll(course);

@@ -145,8 +145,9 @@ describe("last week's --groups", () => {
     await gradeWeek(1, uploaders, `--groups ${meaning}`);
     expect(await gradeWeek(2, uploaders)).toEqual(asked);
     await gradeWeek(2, uploaders, `--groups ${meaning}`);
-    const { code, out } = await gradeWeek(2, uploaders);
-    expect([code, out]).toEqual([0, expect.stringContaining(`groups as ${meaning}`)]);
+    const { out } = await gradeWeek(2, uploaders);
+    expect(out).toContain(`groups as ${meaning}`);
+    expect(out).not.toContain(question);
   });
 
   it.skipIf(!findPostgres())("isn't reused in PostgreSQL", async () => {

@@ -209,6 +209,14 @@ describe("a team's marks", () => {
     expect(await readTotals()).toEqual([4, 4, 4, 3, 0, 0]);
   });
 
+  it('stay with a folder whose owner has a new name, which it no longer matches', async () => {
+    await markBoth();
+    const roster = readFileSync(join(folder, 'roster.csv'), 'utf8');
+    writeFiles(folder, { 'roster.csv': roster.replace('Ada Abel', 'Zoe Zorn') });
+    await run('grade');
+    expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 0]);
+  });
+
   it('stay with students who get new ids', async () => {
     await markBoth();
     writeTeams(firstTeams, 2001);
@@ -225,14 +233,14 @@ describe('a merge', () => {
   it("gives a colleague's points to whoever has that work now", async () => {
     await markCopy('red', '7');
     await setPoints('flo', '3');
-    await changeTeams('x Blue Blue Red Red Red');
-    await changeTeams('Red Blue Blue Red Red Red');
+    await moveWork('x Blue Blue Red Red Red');
+    await moveWork('Red Blue Blue Red Red Red');
     await setPoints('blue', '4');
     const { code, out } = await run('merge', 'kim');
     expect([code, out]).toEqual([0, expect.not.stringMatching(/conflict|check these/)]);
     expect(await readTotals()).toEqual([7, 4, 4, 7, 7, 3]);
     expect((await run('merge', 'kim')).out).toContain('Nothing new');
-    await changeTeams(firstTeams);
+    await moveWork(firstTeams);
     expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 3]);
   });
 
@@ -296,7 +304,7 @@ describe('a merge', () => {
 
   it('finds a conflict about one piece of work, whoever had it', async () => {
     await markCopy('red', '7');
-    await changeTeams('x Blue Blue Blue Red Red');
+    await moveWork('x Blue Blue Blue Red Red');
     await setPoints('red', '5');
     expect((await run('merge', 'kim')).out).toContain('1 conflict');
     expect(await readTotals()).toEqual([0, 0, 0, 5, 5]);
@@ -346,6 +354,12 @@ describe('the work of a member who drops the class', () => {
     expect(await run('grade')).toMatchObject({ code: 0 });
     expect((await countAttempts())[0]).toBe(1);
     await expectToStayWithRed();
+  });
+
+  it("goes to no one if the whole team drops", async () => {
+    await regrade('x x Blue Blue Green -', '--answer', 'Ada Abel=ignore');
+    expect(await readTotals()).toEqual([0, 0, 0, 0]);
+    expect(await countAttempts()).toEqual([1, 1, 0, 0]);
   });
 
   it("is offered to the team if the week's first run doesn't know the member", async () => {

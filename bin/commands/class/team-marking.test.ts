@@ -224,6 +224,11 @@ describe('the marking page', () => {
     await resubmit();
     await expect(mark({ ...comment, upload })).rejects.toThrow('Another upload now counts');
     await run('attempt', 'cy', '1');
-    expect(await mark(comment)).toEqual(['1001', '1002']);
+    expect(await mark(comment)).toEqual(['1001', '1002', '1003']);
+    const cy = (await readRows())[2]!;
+    const onSameCode = await withClass(join(folder, 'week'), (course) =>
+      course.findComment(cy, exercise, 1),
+    );
+    expect(onSameCode).toBe('Why?');
   });
 });
