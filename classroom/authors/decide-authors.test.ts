@@ -184,7 +184,12 @@ describe('the authors of a new upload', () => {
     ["aren't changed by one name", roster, signed('ada.zip', 'dee'), 'ada ben'],
     ['are a team that signed it', roster, signed('ada.zip', 'ben, ada'), 'ada ben'],
     ['are open if others signed it', roster, signed('ada.zip', 'ada, dee'), 'ada?'],
-    ['are open if it has a partner without teams', 'ada ben', signed('ada.zip', 'ada, ben'), 'ada?'],
+    [
+      'are open if it has a partner without teams',
+      'ada ben',
+      signed('ada.zip', 'ada, ben'),
+      'ada?',
+    ],
     ['are open if its name lists two teams', roster, 'ada+cy.zip', 'ada cy?'],
     ['are open if it has a guest', 'ada, Red: ben cy', 'ada+ben.zip', 'ada ben?'],
   ])('%s', async (_, teams, upload, expected) => {

@@ -109,7 +109,7 @@ describe('the question about authors', () => {
       "  --answer 'ada.zip=Blue (team)'  ada and cy (as the roster says)",
       'Red (no files), with the extension "2d":',
       "  --answer 'Red (no files)=saved'  ada and ben (as before)",
-      "  --answer 'Red (no files)=Red (team)'  ben (as the roster says)",
+      "  --answer 'Red (no files)=ben'  ben (as the roster says)",
     ]);
   });
 
@@ -139,15 +139,18 @@ describe('partial credit of 5, and then a resubmission', () => {
   it.each([
     ['ada', { ada: 'held' }, { ada: 5 }],
     ['Red', { ada: 'held', ben: 'held' }, { ada: 5, ben: 5 }],
-  ])('for %s waits if that earns more, until it is set again or removed', async (name, held, kept) => {
-    for (const points of [5, null]) {
-      const week = await resubmit(name, { points: 10 });
-      expect(await week.readPoints()).toEqual(held);
-      expect((await listQuestions(week))[0]!.text).toMatch(/5 points.*"ada-2.zip".*earns 10/);
-      await week.override(name, points);
-      expect(await week.readPoints()).toEqual(points ? kept : {});
-    }
-  });
+  ])(
+    'for %s waits if that earns more, until it is set again or removed',
+    async (name, held, kept) => {
+      for (const points of [5, null]) {
+        const week = await resubmit(name, { points: 10 });
+        expect(await week.readPoints()).toEqual(held);
+        expect((await listQuestions(week))[0]!.text).toMatch(/5 points.*"ada-2.zip".*earns 10/);
+        await week.override(name, points);
+        expect(await week.readPoints()).toEqual(points ? kept : {});
+      }
+    },
+  );
 
   it.each<[string, Partial<FakeFile>]>([
     ['earns less', { points: 4 }],

@@ -108,7 +108,7 @@ describe('an answer about authors', () => {
 describe('a corrected id', () => {
   async function correctIds(week: TeamWeek): Promise<void> {
     week.setRoster(teams, (id) => (['ada', 'eve'].includes(id) ? `${id}2` : id));
-    expect(await week.answer('equal names=same')).toMatchObject({ code: 0 });
+    expect(await week.answer('ada2=ada', 'eve2=eve')).toMatchObject({ code: 0 });
   }
 
   const answered = 'upload ben 4; grade; grade ben.zip=ben,eve';
@@ -171,7 +171,8 @@ describe('partial credit that would cap a better resubmission', () => {
   it('for a test group waits too', async () => {
     const week = await play('upload ada 0; grade');
     const group = ['--group', 'If no node is ready, the Pod waits'];
-    const setGroup = () => week.run('override', 'Red', exercise, '15', ...group, '--reason', 'Read');
+    const setGroup = () =>
+      week.run('override', 'Red', exercise, '15', ...group, '--reason', 'Read');
     await setGroup();
     const solution = readFileSync(join(courseRoot, 'grader/answer-keys', exercise, 'reference.ts'));
     const files = { [`${exercise}.ts`]: solution };
@@ -185,7 +186,11 @@ describe('partial credit that would cap a better resubmission', () => {
   });
 
   it("doesn't wait if only another exercise has changed", async () => {
-    const week = await play('', { exercises: { [exercise]: 10, 'etcd/watch': 10 }, due: undefined, late: undefined });
+    const week = await play('', {
+      exercises: { [exercise]: 10, 'etcd/watch': 10 },
+      due: undefined,
+      late: undefined,
+    });
     writeFiles(week.folder, { [`in/ada/${exercise}.ts`]: createSolution(10, 'copied') });
     await week.play('grade; override Red 5');
     writeFiles(week.folder, { 'in/ada/etcd/watch.ts': createSolution(10, 'watch') });

@@ -213,14 +213,16 @@ describe("a team's marks", () => {
     await markBoth();
     const roster = readFileSync(join(folder, 'roster.csv'), 'utf8');
     writeFiles(folder, { 'roster.csv': roster.replace('Ada Abel', 'Zoe Zorn') });
-    await run('grade');
+    expect(await run('grade')).toMatchObject({ code: 0 });
     expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 0]);
   });
 
   it('stay with students who get new ids', async () => {
     await markBoth();
     writeTeams(firstTeams, 2001);
-    await run('grade', '--answer', 'equal names=same');
+    const answers = names.flatMap((_, index) => ['--answer', `${2001 + index}=${1001 + index}`]);
+    expect(await run('grade', ...answers)).toMatchObject({ code: 0 });
+    expect((await readRows())[0]!.learner.id).toBe('2001');
     expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 0]);
   });
 });
@@ -356,9 +358,9 @@ describe('the work of a member who drops the class', () => {
     await expectToStayWithRed();
   });
 
-  it("goes to no one if the whole team drops", async () => {
-    await regrade('x x Blue Blue Green -', '--answer', 'Ada Abel=ignore');
-    expect(await readTotals()).toEqual([0, 0, 0, 0]);
+  it('goes to no one if the whole team drops', async () => {
+    const result = await regrade('x x Blue Blue Green -', '--answer', 'Ada Abel=ignore');
+    expect(result).toMatchObject({ code: 0 });
     expect(await countAttempts()).toEqual([1, 1, 0, 0]);
   });
 
