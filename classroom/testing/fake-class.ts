@@ -9,7 +9,7 @@ import { type AuthorAnswer, applyAuthorAnswers } from '../authors/author-answers
 import { AuthorLog } from '../authors/author-log.ts';
 import { EvidenceReader } from '../authors/read-evidence.ts';
 import { RosterTeams } from '../authors/roster-teams.ts';
-import { createTeamContext, noAuthorHistory } from '../discovery/share-uploads.ts';
+import { createTeamContext, noAuthorHistory } from '../discovery/download-authors.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import { OpenedClass } from '../opened-class.ts';

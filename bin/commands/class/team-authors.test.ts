@@ -108,7 +108,8 @@ describe('an answer about authors', () => {
 describe('a corrected id', () => {
   async function correctIds(week: TeamWeek): Promise<void> {
     week.setRoster(teams, (id) => (['ada', 'eve'].includes(id) ? `${id}2` : id));
-    expect(await week.answer('ada2=ada', 'eve2=eve')).toMatchObject({ code: 0 });
+    const { code, err } = await week.answer('student ada2=ada', 'student eve2=eve');
+    expect(code, err).toBe(0);
   }
 
   const answered = 'upload ben 4; grade; grade ben.zip=ben,eve';
@@ -117,6 +118,13 @@ describe('a corrected id', () => {
     const week = await play(`${answered}; override ben --team 7`);
     await correctIds(week);
     await week.play('expect 0 7 0 0 7; grade; expect 0 7 0 0 7');
+  });
+
+  it('is among them once if the teacher only confirms it after the roster', async () => {
+    const week = await play('upload ben 4; grade; override Red 7');
+    week.setRoster(teams, (id) => (id === 'ada' ? 'ada2' : id));
+    await week.play('confirm current; grade student ada2=ada; expect 7 7 0 0 0');
+    expect(week.read('feedback/ben.md')).toContain('This work is by Ada Abel and Ben Brandt.');
   });
 
   it("gets a colleague's points and extension, also for a team without an upload", async () => {

@@ -213,14 +213,15 @@ describe("a team's marks", () => {
     await markBoth();
     const roster = readFileSync(join(folder, 'roster.csv'), 'utf8');
     writeFiles(folder, { 'roster.csv': roster.replace('Ada Abel', 'Zoe Zorn') });
-    expect(await run('grade')).toMatchObject({ code: 0 });
+    const { code, err } = await run('grade', '--answer', 'student Zoe Zorn=1001');
+    expect(code, err).toBe(0);
     expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 0]);
   });
 
   it('stay with students who get new ids', async () => {
     await markBoth();
     writeTeams(firstTeams, 2001);
-    const answers = names.flatMap((_, index) => ['--answer', `${2001 + index}=${1001 + index}`]);
+    const answers = names.flatMap((name, index) => ['--answer', `student ${name}=${1001 + index}`]);
     expect(await run('grade', ...answers)).toMatchObject({ code: 0 });
     expect((await readRows())[0]!.learner.id).toBe('2001');
     expect(await readTotals()).toEqual([7, 7, 4, 4, 0, 0]);
