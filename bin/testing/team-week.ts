@@ -134,7 +134,7 @@ export class TeamWeek implements StoryWeek {
       ? this.answer(...answers)
       : this.gradeFirst('--groups', 'teams', ...answers.flatMap((one) => ['--answer', one])));
     if (code === 2 && err.includes('Which roster applies')) return false;
-    const isOpen = code < 2 && (await this.readGrades()).includes('?');
+    const isOpen = code !== 2 && (await this.readGrades()).includes('?');
     expect(code, err).toBe(isOpen ? 1 : 0);
     return true;
   }
