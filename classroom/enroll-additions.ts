@@ -19,8 +19,7 @@ import { listTakenFrom, rediscoverSubmissions } from './reading/rediscover-submi
 import { restoreCells } from './setup/saved-roster.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { olderClassError } from './store/migration/unsaved-setup.ts';
-import type { Question } from './store/questions.ts';
-import { getQuestionKey } from './store/questions.ts';
+import { getQuestionKey, type Question } from './store/questions.ts';
 
 /** The students whose added work was enrolled, and what to tell the teacher about them. */
 export interface EnrolledAdditions {

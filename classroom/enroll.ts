@@ -3,8 +3,11 @@ import { loadSuiteCode } from '../grader/hosting.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { isSameZone } from './assignment/time-zone.ts';
 import { settleOverrides } from './authors/settle-changes.ts';
-import type { LearnerSubmissions, LoadedAttempt } from './discovery/class-submissions.ts';
-import { listUploadTimes } from './discovery/class-submissions.ts';
+import {
+  type LearnerSubmissions,
+  type LoadedAttempt,
+  listUploadTimes,
+} from './discovery/class-submissions.ts';
 import { describeAttemptProblems, describeUnrelatedFiles } from './discovery/describe-attempt.ts';
 import { collectEvidence, findSubmissionTime } from './discovery/evidence.ts';
 import {
@@ -25,8 +28,7 @@ import type { ClassData } from './store/class-data.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { NewJob } from './store/job-queue.ts';
 import type { StoredLearner, StoredWork } from './store/parse-rows.ts';
-import type { Question } from './store/questions.ts';
-import { toStoredQuestions } from './store/questions.ts';
+import { type Question, toStoredQuestions } from './store/questions.ts';
 import { isMarkedLate } from './times/time-evidence.ts';
 import type { UploadTime } from './times/upload-time.ts';
 

@@ -1,10 +1,10 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
-import type { ResultRecord } from '../grader/index.ts';
 import {
   hashSolution,
   openSourceTree,
+  type ResultRecord,
   readSources,
   redactForClass,
   type ScorableRecord,

@@ -14,8 +14,7 @@ import { findLearnerCell, findLearnerRow } from './find-learner-row.ts';
 import { splitLines } from './find-line.ts';
 import { type HistoryEntry, readHistory } from './history.ts';
 import { findRecipients, type Recipients } from './recipients.ts';
-import type { TeamChange } from './save-change.ts';
-import { saveChange, saveExtension } from './save-change.ts';
+import { saveChange, saveExtension, type TeamChange } from './save-change.ts';
 import { createOverride, type SetPointsOptions } from './set-points.ts';
 
 /** A request about one learner, who may be named in any way that `findLearnerRow` accepts. */

@@ -9,8 +9,7 @@ import { formatDeadline, formatSubmissionTime } from '../gradebook/penalties.ts'
 import { toCourseVersion } from '../grading/grader-version.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { readCorrectedUploads } from '../store/corrections.ts';
-import type { CorrectedUpload } from '../times/decide-time.ts';
-import { decideTimes } from '../times/decide-time.ts';
+import { type CorrectedUpload, decideTimes } from '../times/decide-time.ts';
 import { identifyUpload } from '../times/upload-record.ts';
 import { getDeadline, isPlausible } from '../times/upload-time.ts';
 import { describeTime } from '../times/wording.ts';

@@ -29,8 +29,7 @@ import { readNearestRoster } from '../setup/team-changes.ts';
 import { getAuthorName } from '../store/author.ts';
 import { createUploadId } from '../store/authorship.ts';
 import { hasClass } from '../store/open-store.ts';
-import type { Recipients } from './recipients.ts';
-import { findRecipients } from './recipients.ts';
+import { findRecipients, type Recipients } from './recipients.ts';
 import { saveExtension } from './save-change.ts';
 
 const format = 'course/early-requests/v1';

@@ -6,8 +6,7 @@ import type { CellAnnotation, Sheet } from '../tables/workbook.ts';
 import type { Answers } from './answers.ts';
 import { NameSearch } from './name-search.ts';
 import { isIdOrNameColumn, readRosterTable } from './roster-header.ts';
-import type { RosterLearner, RosterNote } from './roster-learner.ts';
-import { RosterNoteSchema } from './roster-learner.ts';
+import { type RosterLearner, type RosterNote, RosterNoteSchema } from './roster-learner.ts';
 import { isIrrelevantField } from './vocabulary.ts';
 
 /** The contents of a roster file other than its main table. */

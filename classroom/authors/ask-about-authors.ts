@@ -6,15 +6,14 @@ import { formatTeam } from '../assignment/team-names.ts';
 import { formatNameList } from '../common/format-name-list.ts';
 import type { Authorship } from '../store/authorship.ts';
 import type { Question } from '../store/questions.ts';
-import type { AuthorSource } from './author-answers.ts';
 import {
+  type AuthorSource,
   allUploadsSubject,
   formatNumberedName,
   listOptions,
   namesOtherWorker,
 } from './author-answers.ts';
-import type { Student } from './roster-teams.ts';
-import { RosterTeams } from './roster-teams.ts';
+import { RosterTeams, type Student } from './roster-teams.ts';
 
 /** The part of a class that the question about authors is derived from. */
 export interface AuthorQuestionInput {

@@ -5,8 +5,12 @@ import { isSameSubject } from '../assignment/answers.ts';
 import { meanings } from '../assignment/meanings.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { resolveAssignee } from '../matching/resolve-assignee.ts';
-import type { LearnerNames } from '../matching/resolve-learner.ts';
-import { listMatchingLearners, listMembers, resolveLearner } from '../matching/resolve-learner.ts';
+import {
+  type LearnerNames,
+  listMatchingLearners,
+  listMembers,
+  resolveLearner,
+} from '../matching/resolve-learner.ts';
 import type { Authorship } from '../store/authorship.ts';
 import type { RosterTeams } from './roster-teams.ts';
 

@@ -1,8 +1,11 @@
 import { addToGroup } from '../../platform/index.ts';
-import type { Authorship } from '../store/authorship.ts';
-import { createUploadId } from '../store/authorship.ts';
-import type { AuthorEvidence, TeamContext } from './decide-authors.ts';
-import { decideAuthors, recallEvidence } from './decide-authors.ts';
+import { type Authorship, createUploadId } from '../store/authorship.ts';
+import {
+  type AuthorEvidence,
+  decideAuthors,
+  recallEvidence,
+  type TeamContext,
+} from './decide-authors.ts';
 
 /** Where an upload was found, and what's in it. */
 export interface FoundUpload extends Pick<Authorship, 'key' | 'name' | 'path'> {

@@ -1,5 +1,4 @@
-import type { Authorship } from '../store/authorship.ts';
-import { createUploadId } from '../store/authorship.ts';
+import { type Authorship, createUploadId } from '../store/authorship.ts';
 import type { RosterTeams } from './roster-teams.ts';
 
 /** The students that a change is for, and the team or student that the teacher named. */

@@ -4,8 +4,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { groupBy } from '../../platform/index.ts';
 import type { GradingRules } from '../assignment/grading-rules.ts';
-import type { Extension } from '../assignment/late-policy.ts';
-import { getExtendedDueMs } from '../assignment/late-policy.ts';
+import { type Extension, getExtendedDueMs } from '../assignment/late-policy.ts';
 import type { ManualExtension, OverallComment, Override } from '../store/adjustments.ts';
 
 /** The rows that count, and those between which the teacher has to choose. */

@@ -4,8 +4,12 @@ import type { TeamContext } from '../authors/decide-authors.ts';
 import type { AddedWork, Addition } from '../store/adjustments.ts';
 import { isMarkedLate } from '../times/time-evidence.ts';
 import { isTrusted, type UploadTime } from '../times/upload-time.ts';
-import type { ClassSubmissions, LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
-import { listUploadTimes } from './class-submissions.ts';
+import {
+  type ClassSubmissions,
+  type LearnerSubmissions,
+  type LoadedAttempt,
+  listUploadTimes,
+} from './class-submissions.ts';
 import type { HistoryOptions } from './earlier-uploads.ts';
 import { restoreUpload } from './upload-history.ts';
 

@@ -6,8 +6,7 @@ import { meanings } from '../assignment/meanings.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import type { Submission } from '../intake/submission.ts';
-import type { Assignee } from '../matching/resolve-assignee.ts';
-import { formatAssignee, resolveAssignee } from '../matching/resolve-assignee.ts';
+import { type Assignee, formatAssignee, resolveAssignee } from '../matching/resolve-assignee.ts';
 
 /** Returns the student or team that the teacher has assigned an entry to, if any. */
 export function findAssignee(

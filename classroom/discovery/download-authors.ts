@@ -5,20 +5,16 @@ import { addToGroup, groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
-import type { AuthorAnswer } from '../authors/author-answers.ts';
-import { applyAuthorAnswers } from '../authors/author-answers.ts';
-import type { FoundUpload } from '../authors/author-log.ts';
-import { AuthorLog } from '../authors/author-log.ts';
+import { type AuthorAnswer, applyAuthorAnswers } from '../authors/author-answers.ts';
+import { AuthorLog, type FoundUpload } from '../authors/author-log.ts';
 import type { TeamContext } from '../authors/decide-authors.ts';
-import type { UploadClues } from '../authors/read-evidence.ts';
-import { EvidenceReader } from '../authors/read-evidence.ts';
+import { EvidenceReader, type UploadClues } from '../authors/read-evidence.ts';
 import { RosterTeams } from '../authors/roster-teams.ts';
 import type { LocatedAttempt } from '../intake/attempt.ts';
 import type { Submission } from '../intake/submission.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import type { Addition } from '../store/adjustments.ts';
-import type { Authorship } from '../store/authorship.ts';
-import { getUploadPath } from '../store/authorship.ts';
+import { type Authorship, getUploadPath, isSettledAndShared } from '../store/authorship.ts';
 import { decideAdditions, getAddedPath } from './added-work.ts';
 import type { GroupMeaning, LoadedAttempt, Partner } from './class-submissions.ts';
 import type { AttemptUploads } from './read-uploads.ts';
@@ -81,11 +77,6 @@ export function listKnownAuthors(
       known.set(submission, authors.flat());
   }
   return known;
-}
-
-/** One student's own work goes with whomever it matches. */
-function isSettledAndShared({ decidedBy, team, authors }: Authorship): boolean {
-  return decidedBy === 'answer' || (decidedBy !== null && (team !== '' || authors.length > 1));
 }
 
 /** Decides the authors of every upload that the class has ever had. Throws ClassInputError. */

@@ -5,6 +5,7 @@ import { addToGroup } from '../../platform/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { hashTree } from '../intake/hash-tree.ts';
 import type { Authorship } from '../store/authorship.ts';
+import { isSettledAndShared } from '../store/authorship.ts';
 import { addEvidence, getTimestamp } from '../times/time-evidence.ts';
 import { findUpload, identifyUpload, type UploadRecord } from '../times/upload-record.ts';
 import type {
@@ -126,7 +127,7 @@ function listPreserved(
     const next = byPath.get(upload.path) ?? (sender ? bySender.get(sender) : undefined);
     if (!next) return (sender ? upload.senders : upload.authors).some((id) => !students.has(id));
     const isDroppedFrom = (id: string) => students.has(id) && !next.authors.includes(id);
-    const isShared = upload.authors.length > 1 || upload.decidedBy === 'answer';
+    const isShared = upload.authors.length > 1 || isSettledAndShared(upload);
     return isShared && (next.isDisputed || upload.authors.some(isDroppedFrom));
   };
   return new Set(

@@ -3,8 +3,7 @@ import { getAttemptNumber } from '../store/attempts.ts';
 import type { Evidence } from '../store/evidence.ts';
 import type { StoredLearner, StoredWork } from '../store/parse-rows.ts';
 import { describeTime, type SubmissionTime } from '../times/wording.ts';
-import type { LearnerSubmissions } from './class-submissions.ts';
-import { listUploadTimes } from './class-submissions.ts';
+import { type LearnerSubmissions, listUploadTimes } from './class-submissions.ts';
 
 /** Collects the evidence for a student. Call it after resolving the submission times. */
 export function collectEvidence(

@@ -6,8 +6,7 @@ import { formatNameList } from '../common/format-name-list.ts';
 import type { Question } from '../store/questions.ts';
 import { isMarkedLate } from '../times/time-evidence.ts';
 import { getDeadline, getPenalty } from '../times/upload-time.ts';
-import type { LearnerSubmissions } from './class-submissions.ts';
-import { listUploadTimes } from './class-submissions.ts';
+import { type LearnerSubmissions, listUploadTimes } from './class-submissions.ts';
 import { formatLearner } from './format-learner.ts';
 
 /** A piece of unparsed input that could change one student's grade. */

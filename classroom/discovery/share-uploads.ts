@@ -6,8 +6,13 @@ import type {
   LoadedAttempt,
   Partner,
 } from './class-submissions.ts';
-import type { AuthorHistory, AuthorOptions, MatchedDownload } from './download-authors.ts';
-import { decideAllAuthors, listUploads } from './download-authors.ts';
+import {
+  type AuthorHistory,
+  type AuthorOptions,
+  decideAllAuthors,
+  listUploads,
+  type MatchedDownload,
+} from './download-authors.ts';
 import { sortAttempts } from './sort-attempts.ts';
 
 /** Gives each upload to its authors, and returns the students with their attempts. */

@@ -9,8 +9,7 @@ import type { ManualExtension, Override } from '../store/adjustments.ts';
 import type { Authorship } from '../store/authorship.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import type { Question } from '../store/questions.ts';
-import type { GradebookCell } from './cell.ts';
-import { isDecided } from './cell.ts';
+import { type GradebookCell, isDecided } from './cell.ts';
 import { formatOverrideCommand, formatShownPoints, formatTarget, getWorth } from './overrides.ts';
 
 /** One student's reason to ask, and the commands that answer it. */

@@ -9,9 +9,9 @@ import { listCurrentChanges } from '../store/current-changes.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import type { Question } from '../store/questions.ts';
 import type { CorrectedUpload } from '../times/decide-time.ts';
-import type { Doubt } from './ask-about-marks.ts';
 import {
   askAboutMarks,
+  type Doubt,
   describePoints,
   doubtOutdatedPoints,
   doubtRivalExtensions,

@@ -1,5 +1,9 @@
-import type { ResultRecord, TestResult } from '../../grader/index.ts';
-import { getAwaitedStep, isFailure } from '../../grader/index.ts';
+import {
+  getAwaitedStep,
+  isFailure,
+  type ResultRecord,
+  type TestResult,
+} from '../../grader/index.ts';
 import type { GradebookColumn } from '../assignment/grading-rules.ts';
 import { isDecided } from './cell.ts';
 import { type Gradebook, hasGrade } from './gradebook.ts';

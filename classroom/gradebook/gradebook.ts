@@ -16,8 +16,13 @@ import {
   isDecided,
   type ShareCalculator,
 } from './cell.ts';
-import type { MarkInput, SharedUpload, WorkAuthors } from './class-marks.ts';
-import { ClassMarks, getCellKey } from './class-marks.ts';
+import {
+  ClassMarks,
+  getCellKey,
+  type MarkInput,
+  type SharedUpload,
+  type WorkAuthors,
+} from './class-marks.ts';
 import type { TimedUpload } from './date-works.ts';
 import { sumPoints } from './points.ts';
 import { filterUnanswered, holdCells, isQuestionOpen } from './questions.ts';

@@ -2,8 +2,12 @@ import { formatIdentity } from '../assignment/identity.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { formatTeam } from '../assignment/team-names.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
-import type { LearnerNames } from './resolve-learner.ts';
-import { listMatchingLearners, listMembers, resolveLearner } from './resolve-learner.ts';
+import {
+  type LearnerNames,
+  listMatchingLearners,
+  listMembers,
+  resolveLearner,
+} from './resolve-learner.ts';
 
 /** A student, or the name of a team. */
 export type Assignee<Learner extends LearnerNames = RosterLearner> = Learner | string;

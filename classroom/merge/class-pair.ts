@@ -5,10 +5,8 @@ import { ClassInputError } from '../common/class-input-error.ts';
 import { getOriginalWorth } from '../gradebook/overrides.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import type { Adjustment, Change } from '../store/adjustments.ts';
-import type { Authorship } from '../store/authorship.ts';
-import { mapStudents } from '../store/authorship.ts';
-import type { ChoiceRow } from '../store/hash-row.ts';
-import { hashRow, isChoice } from '../store/hash-row.ts';
+import { type Authorship, mapStudents } from '../store/authorship.ts';
+import { type ChoiceRow, hashRow, isChoice } from '../store/hash-row.ts';
 import { alignCopy } from '../store/migration/align-copy.ts';
 import {
   type ClassSnapshot,

@@ -1,4 +1,3 @@
-import type { ResultRecord } from '../../grader/index.ts';
 import {
   describeSkippedTests,
   describeWaitingTests,
@@ -6,6 +5,7 @@ import {
   getGroupRows,
   isInProgress,
   listFailures,
+  type ResultRecord,
   wording as reportWords,
 } from '../../grader/index.ts';
 import { type Markup, markup } from '../../text/index.ts';

@@ -3,14 +3,16 @@
 // exercise's test results. `of` is the maximum points, and `words` has the sentences.
 
 import type { ExerciseMetadata } from '../../exercises/index.ts';
-import type { GradedExercise, ReportedExercise, ResultRecord } from '../../grader/index.ts';
 import {
   escapeMarkdown,
   findBlockingTests,
   formatBlockQuote,
   formatCodeBlock,
   formatExerciseMarkdown,
+  type GradedExercise,
   getGroupRows,
+  type ReportedExercise,
+  type ResultRecord,
 } from '../../grader/index.ts';
 import { formatList } from '../../text/words.ts';
 import type { PlacedComment } from '../adjustments/place-comments.ts';

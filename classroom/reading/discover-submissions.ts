@@ -5,8 +5,12 @@ import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { areSections } from '../discovery/ask-about-groups.ts';
 import { findAssignee, findAssignment } from '../discovery/assigned-entries.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
-import type { AuthorHistory, AuthorOptions } from '../discovery/download-authors.ts';
-import { listKnownAuthors, noAuthorHistory } from '../discovery/download-authors.ts';
+import {
+  type AuthorHistory,
+  type AuthorOptions,
+  listKnownAuthors,
+  noAuthorHistory,
+} from '../discovery/download-authors.ts';
 import { type AttemptUploads, readUploads } from '../discovery/read-uploads.ts';
 import { shareUploads } from '../discovery/share-uploads.ts';
 import { hasWork } from '../discovery/sort-attempts.ts';
@@ -27,8 +31,7 @@ import { findEntries } from '../intake/find-entries.ts';
 import { readSideFiles } from '../intake/readers/read-side-files.ts';
 import { groupSubmissions, type Submission } from '../intake/submission.ts';
 import { createNameClues } from '../matching/find-learner.ts';
-import type { MatchedLearner } from '../matching/match-learners.ts';
-import { matchLearners } from '../matching/match-learners.ts';
+import { type MatchedLearner, matchLearners } from '../matching/match-learners.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
 import { findPartners } from '../unparsed/partners.ts';
 

@@ -1,8 +1,11 @@
 import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { type AssignmentTimeZones, formatDateTime } from '../assignment/format-date-time.ts';
-import type { LearnerSubmissions, LoadedAttempt } from '../discovery/class-submissions.ts';
-import { listUploadTimes } from '../discovery/class-submissions.ts';
+import {
+  type LearnerSubmissions,
+  type LoadedAttempt,
+  listUploadTimes,
+} from '../discovery/class-submissions.ts';
 import { findExerciseFiles } from '../discovery/find-exercise-files.ts';
 import { formatAttempt, formatLearner } from '../discovery/format-learner.ts';
 import type { UploadTime } from '../times/upload-time.ts';

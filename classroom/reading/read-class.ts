@@ -11,8 +11,7 @@ import type {
   KnownUploads,
   LearnerSubmissions,
 } from '../discovery/class-submissions.ts';
-import type { AuthorHistory } from '../discovery/download-authors.ts';
-import { noAuthorHistory } from '../discovery/download-authors.ts';
+import { type AuthorHistory, noAuthorHistory } from '../discovery/download-authors.ts';
 import type { DownloadRelation } from '../discovery/earlier-uploads.ts';
 import { applyManualExtensions } from '../discovery/extensions.ts';
 import { completeAttempts, type StoredTimeLookup } from '../discovery/resolve-submission-times.ts';
@@ -23,8 +22,7 @@ import {
   type UploadHistory,
 } from '../discovery/upload-history.ts';
 import type { Adjustment } from '../store/adjustments.ts';
-import type { Authorship } from '../store/authorship.ts';
-import { mapStudents } from '../store/authorship.ts';
+import { type Authorship, mapStudents } from '../store/authorship.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { listCurrentChanges } from '../store/current-changes.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';

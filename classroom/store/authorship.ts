@@ -70,3 +70,8 @@ export function mapStudents(upload: Authorship, getId: (id: string) => string): 
     previous: previous && { ...previous, authors: map(previous.authors) },
   };
 }
+
+/** Returns whether an upload stays with its authors. One student's own goes with whomever it matches. */
+export function isSettledAndShared({ decidedBy, team, authors }: Authorship): boolean {
+  return decidedBy === 'answer' || (decidedBy !== null && (team !== '' || authors.length > 1));
+}

@@ -1,5 +1,4 @@
-import type { ScorableRecord } from '../../grader/index.ts';
-import { parseResultRecord, type ResultRecord } from '../../grader/index.ts';
+import { parseResultRecord, type ResultRecord, type ScorableRecord } from '../../grader/index.ts';
 import { AdjustmentLog } from './adjustment-log.ts';
 import type { Adjustment, TeamTable } from './adjustments.ts';
 import type { Authorship } from './authorship.ts';

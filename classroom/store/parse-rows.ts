@@ -1,6 +1,5 @@
 import * as v from 'valibot';
-import type { ScorableRecord } from '../../grader/index.ts';
-import { type ResultRecord, withCurrentGroups } from '../../grader/index.ts';
+import { type ResultRecord, type ScorableRecord, withCurrentGroups } from '../../grader/index.ts';
 import { type Extension, ExtensionSchema } from '../assignment/late-policy.ts';
 import { listOf, parseStored } from '../common/stored-json.ts';
 import type { EntryKind } from '../intake/entry.ts';

@@ -1,7 +1,6 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import { findDurationUnit } from '../assignment/duration.ts';
-import type { Meaning } from '../assignment/meanings.ts';
-import { meanings } from '../assignment/meanings.ts';
+import { type Meaning, meanings } from '../assignment/meanings.ts';
 import { NameSearch } from '../assignment/name-search.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { orderAttempts } from '../discovery/numbered-attempts.ts';

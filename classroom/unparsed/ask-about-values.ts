@@ -5,8 +5,7 @@
 import { groupBy } from '../../platform/index.ts';
 import { type Answers, abbreviate } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
-import type { Meaning } from '../assignment/meanings.ts';
-import { meanings } from '../assignment/meanings.ts';
+import { type Meaning, meanings } from '../assignment/meanings.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { extensionEndsEarly } from '../discovery/early-extensions.ts';

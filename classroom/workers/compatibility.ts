@@ -1,6 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
-import type { SandboxStrength } from '../../grader/hosting.ts';
-import { loadSuiteCode } from '../../grader/hosting.ts';
+import { loadSuiteCode, type SandboxStrength } from '../../grader/hosting.ts';
 import { courseVersion } from '../../grader/index.ts';
 import { graderVersion, toCourseVersion } from '../grading/grader-version.ts';
 import type { Job } from '../store/job-queue.ts';

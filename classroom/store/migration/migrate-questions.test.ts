@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Question } from '../questions.ts';
-import { toStoredQuestions } from '../questions.ts';
+import { type Question, toStoredQuestions } from '../questions.ts';
 import { addBases } from './migrate-questions.ts';
 
 const fields = { learners: ['1'], exercises: ['etcd/lease'], remedy: '' };
