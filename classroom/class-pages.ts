@@ -41,9 +41,14 @@ export class ClassPages {
     return this.#enqueue(null);
   }
 
+  /** Returns whether the pages show the snapshot. */
+  isCurrent(): boolean {
+    return this.#read(revisionFile) === this.before?.revision;
+  }
+
   /** Updates the pages if they don't show the snapshot. A failure is only a warning. */
   async catchUp(warn?: (line: string) => void): Promise<void> {
-    if (this.#read(revisionFile) === this.before?.revision) return;
+    if (this.isCurrent()) return;
     await this.update().catch((error: Error) => warn?.(this.describeFailure(error)));
   }
 
