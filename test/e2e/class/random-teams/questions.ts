@@ -1,0 +1,125 @@
+// The teacher's answers. Each is true, and is given in a way that the command's output offers.
+import { expect } from 'vitest';
+import { type Item, type Student, type Week } from './school.ts';
+import type { Teacher } from './teacher.ts';
+import { findCountedWork, getExtensionHours } from './true-grades.ts';
+
+/** An upload in the question about authors, and the answers that are offered for it. */
+interface Dispute {
+  readonly label: string;
+  readonly item: Item;
+  readonly options: readonly { answer: string; students: Student[]; reason: string }[];
+  readonly isSkippedByNamed: boolean;
+}
+
+/** Answers some of the questions in an output, and returns the arguments for the next grading. */
+export async function answerQuestions(teacher: Teacher, text: string): Promise<string[]> {
+  const args = [
+    ...answerGroups(teacher, text),
+    ...answerAuthors(teacher, text),
+    ...answerOwners(teacher, text),
+  ];
+  if (args.length === 0 && !(await chooseValue(teacher, text)))
+    expect.fail("The command asks nothing that the teacher can answer, but doesn't exit with 0.");
+  return args;
+}
+
+function answerGroups({ week, tally }: Teacher, text: string): string[] {
+  const option = `--groups ${week.rules.isIndividual ? 'sections' : 'teams'}`;
+  if (!text.includes(option)) return [];
+  tally.count(`the answer ${option}`);
+  return option.split(' ');
+}
+
+function answerAuthors(teacher: Teacher, text: string): string[] {
+  const { week, tally, pick, exemption } = teacher;
+  const disputes = parseDisputes(week, text);
+  for (const { item } of disputes) exemption.answer(item);
+  const listTrue = ({ options, item }: Dispute) =>
+    options.filter(({ students }) => week.areSame(students, item.owners));
+  const forAll = [...text.matchAll(/authors=(\w+)(?= or|\.$)/gm)]
+    .map(([, source]) => source!)
+    .find((source) =>
+      disputes.every(
+        (one) =>
+          listTrue(one).some(({ answer, reason }) => answer === source || reason.includes(source)) &&
+          !(source === 'named' && one.isSkippedByNamed),
+      ),
+    );
+  if (forAll && pick([true, false])) {
+    tally.count('an answer for all uploads');
+    return ['--answer', `authors=${forAll}`];
+  }
+  return disputes.flatMap((dispute) => {
+    const offered = listTrue(dispute);
+    tally.count(offered.length > 0 ? 'an offered answer' : 'an answer that lists students');
+    const answer = offered.length > 0 ? pick(offered).answer : formatOwners(week, dispute.item);
+    return ['--answer', `${dispute.label}=${answer}`];
+  });
+}
+
+function parseDisputes(week: Week, text: string): Dispute[] {
+  const blocks = text.matchAll(/^ {4}(\S.*?)(?:, with (.*))?:\n((?: {6}--answer .*\n)+)( {6}It names)?/gm);
+  return [...blocks].map(([, label = '', carried = '', lines = '', warning]) => ({
+    label,
+    item: findItem(week, label, carried),
+    options: [...lines.matchAll(/--answer '?[^=]*=(.*?)'? {2}(.*?) \((.*)\)$/gm)].map(
+      ([, answer = '', names = '', reason = '']) => ({ answer, students: listNamed(week, names), reason }),
+    ),
+    isSkippedByNamed: warning !== undefined,
+  }));
+}
+
+/** A file name without a number is taken to mean the file that has that name now. */
+function findItem(week: Week, label: string, carried: string): Item {
+  const [, name = '', number] = /^(.*?)(?:#(\d+))?$/.exec(label)!;
+  const namesakes = week.received.filter((one) => one.name === name);
+  const upload = number ? namesakes[Number(number) - 1] : namesakes.at(-1);
+  const values = carried.match(/[\d.]+(?= points|h")/g)?.map(Number) ?? [];
+  const item = upload ?? week.teamGrants.findLast(({ value }) => values.includes(value))?.item;
+  return item ?? expect.fail(`The teacher can't tell what "${label}" is.`);
+}
+
+/** Says whose the entries are that match no one. */
+function answerOwners({ week, tally, exemption }: Teacher, text: string): string[] {
+  const names = [...text.matchAll(/--answer '?([^'=]*)=ignore/g)].map(([, name]) => name!);
+  return [...new Set(names)].flatMap((name) => {
+    const item = findItem(week, name, '');
+    exemption.answer(item);
+    tally.count('an answer about an unmatched entry');
+    return ['--answer', `${name}=${formatOwners(week, item)}`];
+  });
+}
+
+export function formatOwners(week: Week, { owners }: Item): string {
+  const students = week.listEnrolled(owners);
+  return students.map(({ id }) => id).join() || 'ignore';
+}
+
+/** Runs one of the commands that are offered for points or extensions in doubt. */
+async function chooseValue(teacher: Teacher, text: string): Promise<boolean> {
+  const { week, pick, tally } = teacher;
+  const [, names, lines] = /What counts for ([^?]*)\?.*\n.*\n((?: +npx course .*\n)+)/.exec(text) ?? [];
+  if (!names || !lines) return false;
+  const asked = listNamed(week, names);
+  const commands = [...lines.matchAll(/class (.*) --out/g)].map(([, line]) =>
+    line!.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", '')),
+  );
+  const kind = commands[0]![0] === 'override' ? 'points' : 'extension';
+  const getValue = (args: string[]) => Number.parseFloat(args[kind === 'points' ? 3 : 2]!) || undefined;
+  const named = week.students.find(({ id }) => id === commands[0]![1])!;
+  // Whether points still stand is the teacher's judgment, but an extension was a promise.
+  const promised = commands.find((one) => getValue(one) === getExtensionHours(week, named));
+  const args = (kind === 'extension' && promised) || pick(commands);
+  const work = kind === 'points' ? findCountedWork(week, named) : undefined;
+  const team = work && week.areSame(work.owners, asked) ? work : { owners: asked, source: named, listed: [] };
+  const target = { named, item: args.includes('--team') ? team : undefined };
+  if (kind === 'points' && (await teacher.mergeIfMarked(target))) return true;
+  tally.count(`an answer about ${kind}`);
+  await teacher.runOffered(args, kind, target, getValue(args));
+  return true;
+}
+
+function listNamed({ students }: Week, text: string): Student[] {
+  return students.filter(({ name }) => text.includes(name));
+}

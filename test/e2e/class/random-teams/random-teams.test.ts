@@ -1,0 +1,116 @@
+// Plays random weeks of teamwork through the real commands, and judges every grade after every
+// command by who really wrote each upload. A grade must be right or held, with the one exception in
+// `exemption.ts`, and true answers must clear every hold. TEAM_SEEDS selects other seeds, such as
+// `7` or `1-100`.
+import { appendFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { createTempDir } from '../../../../learner/testing/temporary-course.ts';
+import { seededRandom } from '../../../../libraries/kit/random.ts';
+import { nightly } from '../../../support/nightly.ts';
+import { listSeeds } from '../../../support/seeds.ts';
+import { reuseGradings } from '../reuse-gradings.ts';
+import { Desk } from './desk.ts';
+import { type EventName, events, give, listTeams, shuffleTeams, submit } from './events.ts';
+import { formatSeating, type Seating, type Team, Week } from './school.ts';
+import { Tally } from './tally.ts';
+import { type Pick, Teacher } from './teacher.ts';
+
+reuseGradings();
+
+const weeksPerSeed = 2;
+const eventsPerWeek = 10;
+const eventNames = Object.keys(events) as EventName[];
+/** Moves come up more often than the rest, because they're what the rules are for. */
+const weightedEvents: EventName[] = [
+  ...eventNames,
+  'a sender moves',
+  'a sender moves',
+  'another member moves',
+  'the roster is corrected',
+  "a team's points",
+];
+
+/** Eight students in three teams. */
+function createSeating(): Seating {
+  const names = ['Ada Abel', 'Ben Brandt', 'Cleo Costa', 'Dana Diaz', 'Emil Engel', 'Finn Frey', 'Gita Gupta', 'Hugo Horn'];
+  const teams: Team[] = ['Otters', 'Pandas', 'Tigers'].map((name) => ({ name }));
+  return new Map(
+    names.map((name, index) => [{ name, id: String(6_100_231 + 113 * index) }, teams[Math.floor(index / 3)]]),
+  );
+}
+
+/** The rosters that a week may be graded with first. */
+const firstRosters = {
+  'a correct roster': ({ seating }) => seating,
+  "a roster with next week's teams": ({ seating }, pick) => shuffleTeams({ pick }, seating),
+  'a roster with a typo': ({ seating, students, teams }, pick) => {
+    const student = pick(students);
+    const misspelled = { name: `${seating.get(student)?.name.slice(0, -1) ?? 'Lion'}z` };
+    return new Map([...seating, [student, pick([...teams, misspelled, undefined])]]);
+  },
+} satisfies Record<string, (week: Week, pick: Pick) => Seating>;
+
+async function playWeek(week: Week, desk: Desk, tally: Tally, pick: Pick): Promise<void> {
+  const { rules, seating } = week;
+  desk.log.push(`# Week ${week.number}, ${JSON.stringify(rules)}: ${formatSeating(seating)}`);
+  const kind = pick([...(Object.keys(firstRosters) as (keyof typeof firstRosters)[]), 'a correct roster']);
+  const teacher = new Teacher(week, desk, tally, pick, firstRosters[kind](week, pick));
+  tally.count(kind);
+  tally.count(rules.isIndividual ? 'an individual week' : `a week in which the ${rules.attempts} attempt counts`);
+  if (pick([true, false, false]) && (await give(teacher, 'extension', listTeams(teacher))) !== false) {
+    tally.count('an extension before grading');
+    await events['another member moves'](teacher);
+  }
+  for (const student of week.students) {
+    const isFirstInTeam = week.listCoworkers(student)[0] === student;
+    if (isFirstInTeam && pick([true, true, true, true, false])) submit(teacher, pick(week.listCoworkers(student)));
+    else if (isFirstInTeam) tally.count('absent students');
+  }
+  if (week.waiting.length === 0) submit(teacher, pick(week.students));
+  await teacher.download();
+  for (let played = 0; played < eventsPerWeek; ) {
+    const name = pick(weightedEvents);
+    const index = desk.log.push(`## ${name}`) - 1;
+    if ((await events[name](teacher)) === false) {
+      desk.log.splice(index, 1);
+      continue;
+    }
+    tally.count(name);
+    played++;
+  }
+  desk.log.push('## The week ends');
+  await teacher.merge();
+  await teacher.grade([], 'current', false);
+  tally.count('weeks');
+}
+
+async function playSeed(seed: number, tally: Tally): Promise<void> {
+  const random = seededRandom(seed);
+  const pick: Pick = (items) => items[random.intn(items.length)]!;
+  const desk = new Desk(createTempDir());
+  let seating = createSeating();
+  try {
+    for (let number = 1; number <= weeksPerSeed; number++) {
+      const rules = {
+        attempts: pick(['best', 'last']),
+        delivery: pick(['folder', 'download']),
+        isIndividual: number > 1 && pick([true, false, false, false]),
+      };
+      const week = new Week(number, rules, shuffleTeams({ pick }, seating), seating);
+      await playWeek(week, desk, tally, pick);
+      seating = week.seating;
+    }
+  } catch (cause) {
+    if (process.env.DEBUG_DIR) appendFileSync(`${process.env.DEBUG_DIR}/${seed}.log`, `${desk.log.join('\n')}\nFAIL ${(cause as Error).message}\n`); else // DEBUG
+    console.log(desk.log.join('\n'));
+    throw new Error(`With TEAM_SEEDS=${seed}: ${(cause as Error).message}`, { cause });
+  } finally { if (process.env.DEBUG_DIR) appendFileSync(`${process.env.DEBUG_DIR}/tally`, `${JSON.stringify([seed, [...tally.counts]])}\n`); // DEBUG
+  }
+}
+
+for (const seed of listSeeds('TEAM_SEEDS', '11-100'))
+  it(`gives every grade rightly or holds it, with seed ${seed}`, nightly, async () => {
+    const tally = new Tally();
+    await playSeed(seed, tally);
+    expect(tally.get('right grades')).toBeGreaterThan(0);
+  });
