@@ -1,6 +1,6 @@
 // The teacher's answers. Each is true, and is given in a way that the command's output offers.
 import { expect } from 'vitest';
-import { type Item, type Student, type Week } from './school.ts';
+import { type Item, isStudent, type Student, type Week } from './school.ts';
 import type { Teacher } from './teacher.ts';
 import { findCountedWork, getExtensionHours } from './true-grades.ts';
 
@@ -12,16 +12,15 @@ interface Dispute {
   readonly isSkippedByNamed: boolean;
 }
 
-/** Answers some of the questions in an output, and returns the arguments for the next grading. */
+/** Answers one kind of question in an output, and returns the arguments for the next grading. */
 export async function answerQuestions(teacher: Teacher, text: string): Promise<string[]> {
-  const args = [
-    ...answerGroups(teacher, text),
-    ...answerAuthors(teacher, text),
-    ...answerOwners(teacher, text),
-  ];
-  if (args.length === 0 && !(await chooseValue(teacher, text)))
+  for (const answer of [answerGroups, answerOwners, answerAuthors]) {
+    const args = answer(teacher, text);
+    if (args.length > 0) return args;
+  }
+  if (!(await chooseValue(teacher, text)))
     expect.fail("The command asks nothing that the teacher can answer, but doesn't exit with 0.");
-  return args;
+  return [];
 }
 
 function answerGroups({ week, tally }: Teacher, text: string): string[] {
@@ -82,11 +81,13 @@ function findItem(week: Week, label: string, carried: string): Item {
 
 /** Says whose the entries are that match no one. */
 function answerOwners({ week, tally, exemption }: Teacher, text: string): string[] {
-  const names = [...text.matchAll(/--answer '?([^'=]*)=ignore/g)].map(([, name]) => name!);
+  const names = [...text.matchAll(/--answer '?([^'=*]+)=ignore/g)].map(([, name]) => name!);
   return [...new Set(names)].flatMap((name) => {
     const item = findItem(week, name, '');
-    exemption.answer(item);
     tally.count('an answer about an unmatched entry');
+    const { source } = item;
+    if (isStudent(source) && week.seating.has(source)) return ['--answer', `${name}=${source.id}`];
+    exemption.answer(item);
     return ['--answer', `${name}=${formatOwners(week, item)}`];
   });
 }
