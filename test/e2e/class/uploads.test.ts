@@ -219,7 +219,7 @@ describe('the time of an upload', () => {
 describe('class add', () => {
   it('counts for the team, survives downloads, and can be corrected and taken back', async () => {
     writeRoster('id,name,team\n1001,Ada Abel,A\n1002,Ben Berg,A');
-    await grade(await download(11, bad, 9));
+    await grade(await download(11, bad, 9), '--groups', 'teams');
     expect(await check(add('warm-up.ts', 12), '8 8, exit 0')).toContain('0 of 10 -> 8 of 10');
     await check(grade(await download(15, bad, 9), '--replace'), '8 8, exit 0');
     await check(add('warm-up.ts', 8), '0 0, exit 0');
@@ -246,10 +246,20 @@ describe('class add', () => {
 
   it('says when manual points hide the new work', async () => {
     await grade(await download(11, bad, 9));
-    await run('override', '1001', 'start/warm-up', '4', '--reason', 'effort');
+    await run('override', '1001', 'start/warm-up', '10', '--reason', 'effort');
     const note = 'Your manual points still count';
-    expect(await check(add('warm-up.ts', 10), '4, exit 0')).toContain(note);
+    expect(await check(add('warm-up.ts', 10), '10, exit 0')).toContain(note);
     expect((await grade()).text).not.toContain(note);
+  });
+
+  it('holds a grade whose manual points are below what the new work earns', async () => {
+    await grade(await download(11, bad, 9));
+    const setPoints = () => run('override', '1001', 'start/warm-up', '4', '--reason', 'effort');
+    await setPoints();
+    const question = 'What counts for Ada Abel (1001)? You gave 4 points';
+    expect(await check(add('warm-up.ts', 10), ', exit 1')).toContain(question);
+    await setPoints();
+    await check(grade(), '4, exit 0');
   });
 
   it('leaves a student who has joined since to the next regrade, which asks about the zero', async () => {

@@ -10,13 +10,15 @@ import { nightly } from '../../../support/nightly.ts';
 import { listSeeds } from '../../../support/seeds.ts';
 import { reuseGradings } from '../reuse-gradings.ts';
 import { Desk } from './desk.ts';
-import { type EventName, events, give, listTeams, shuffleTeams, submit } from './events.ts';
+import { type EventName, events, give, listTeams, shuffleTeams, signatureKinds, submit } from './events.ts';
 import { formatSeating, type Seating, type Team, Week } from './school.ts';
 import { Tally } from './tally.ts';
 import { type Pick, Teacher } from './teacher.ts';
 
 reuseGradings();
 
+/** These always run. Together they bring about every event and situation. */
+const sampleSeeds = [1, 2, 3, 4, 5, 8];
 const weeksPerSeed = 2;
 const eventsPerWeek = 10;
 const eventNames = Object.keys(events) as EventName[];
@@ -108,7 +110,40 @@ async function playSeed(seed: number, tally: Tally): Promise<void> {
   }
 }
 
-for (const seed of listSeeds('TEAM_SEEDS', '11-100'))
+/** Besides the events, the sample has to bring about each of these. */
+const situations = [
+  ...Object.keys(firstRosters),
+  ...signatureKinds.map((kind) => `an upload with ${kind}`),
+  "an upload under a student's name",
+  "an upload under a team's name",
+  'a replaced file in a folder',
+  'a replaced file in a download',
+  'a week in which the best attempt counts',
+  'a week in which the last attempt counts',
+  'an individual week',
+  'absent students',
+  'an extension before grading',
+  'held grades',
+  'the answer --groups teams',
+  'the answer --groups sections',
+  'the answer roster=current',
+  'the answer roster=saved',
+  'an offered answer',
+  'an answer that lists students',
+  'an answer for all uploads',
+  'an answer about points',
+];
+
+it('gives every grade rightly or holds it, in a sample with every kind of event', async () => {
+  const tally = new Tally();
+  for (const seed of sampleSeeds) await playSeed(seed, tally);
+  expect([...eventNames, ...situations].filter((name) => tally.get(name) === 0)).toEqual([]);
+  // Neither holding nor exempting may be how most grades pass.
+  const others = tally.get('held grades') + tally.get('wrong but exempt grades');
+  expect(tally.get('right grades')).toBeGreaterThan(others);
+});
+
+for (const seed of listSeeds('TEAM_SEEDS', '1-60'))
   it(`gives every grade rightly or holds it, with seed ${seed}`, nightly, async () => {
     const tally = new Tally();
     await playSeed(seed, tally);

@@ -1,20 +1,21 @@
 import { Assistant } from './assistant.ts';
-import { type Code, dayMs, type Upload, type Week } from './school.ts';
+import { type Code, dayMs, type Student, type Upload, type Week } from './school.ts';
 import type { Teacher, Unit } from './teacher.ts';
-import { hasTeammate, teamEvents } from './team-events.ts';
-import type { Student } from './teams.ts';
 import { getTruePercent, listWork } from './true-grades.ts';
-import { followUpload, listMarks } from './true-marks.ts';
+import { findMark } from './true-marks.ts';
 import type { Condition, TermEvent, Turn } from './turn.ts';
 
+const hasTeammate: Condition = (week, student) => week.getTeam(student).length > 1;
+const isUploader: Condition = (week, student) => !!week.findUpload(student);
+/** Other events need the student with the doctor's note, and a few classmates. */
+const canDrop: Condition = (week, student) => !student.hasDoctorsNote && week.students.length > 3;
 const hasWork: Condition = (week, student) => listWork(week, student).length > 0;
 const hasPoints: Condition = (week, student) => getTruePercent(week, student) > 0;
-const isUnmarked: Condition = (week, student) => listMarks(week, student).length === 0;
+const isUnmarked: Condition = (week, student) => !findMark(week, student);
 const isPenalizable: Condition = (_, student) => !student.hasDoctorsNote;
 
-/** Everything that can happen in a term. */
+/** Everything that can happen in a term. `../random-teams/` has the teams that change mid-week. */
 export const events = {
-  ...teamEvents,
   upload: { play: (turn) => submit(turn) },
   'upload and download': { play: (turn) => submitAndCheck(turn, writeCode(turn)) },
   download: { play: ({ teacher, week }) => teacher.download(week) },
@@ -111,10 +112,20 @@ export const events = {
     needs: [hasTeammate],
     play: markTeam,
   },
-  'mark another team': {
-    needs: [hasTeammate, (week, student) => week.marks.listHeld(student).length === 0],
-    play: markTeam,
+  'upload better work after a mark': {
+    needs: [(week, student) => !isUnmarked(week, student)],
+    play: (turn) => submitAndCheck(turn, writeCode(turn, true)),
   },
+  'rename a team': {
+    needs: [hasTeammate],
+    async play({ teacher, week, student }) {
+      week.teams.get(student)!.name += 'b';
+      await teacher.applyRoster(week);
+      await teacher.checkExport(week);
+    },
+  },
+  'drop the class': { needs: [canDrop], play: dropClass },
+  "a team's uploader drops the class": { needs: [canDrop, hasTeammate, isUploader], play: dropClass },
   'the assistant marks': { needs: [hasWork], play: markCopy },
   'both mark': {
     needs: [hasWork],
@@ -179,7 +190,6 @@ export function submit(turn: Turn, code: Code | null = writeCode(turn), isEmaile
     isEmailed,
   };
   week.uploads.push(upload);
-  if (code) followUpload(week, student);
   if (week.school.platform === 'git' && !isEmailed) week.commit(upload);
   const time = new Date(week.nowMs).toISOString();
   teacher.computer.log.push(`${student.first} submits ${JSON.stringify(code)} at ${time}`);
@@ -234,6 +244,16 @@ function rename({ teacher, weeks, week, student }: Turn) {
   for (const each of weeks) each.writeRoster();
 }
 
+async function dropClass({ teacher, weeks, week, student }: Turn) {
+  for (const each of weeks) await teacher.catchUp(each);
+  week.school.students.splice(week.school.students.indexOf(student), 1);
+  teacher.hasCorrectedRoster = true;
+  for (const each of weeks) {
+    await teacher.applyRoster(each);
+    await teacher.checkExport(each);
+  }
+}
+
 async function override({ teacher, week, student, pick }: Turn, unit: Unit) {
   // The class can only tell which work is marked if it has that work.
   await teacher.catchUp(week);
@@ -242,7 +262,7 @@ async function override({ teacher, week, student, pick }: Turn, unit: Unit) {
 
 async function markTeam({ teacher, week, student, pick }: Turn) {
   await teacher.catchUp(week);
-  const unused = [20, 30, 60].filter((value) => value !== week.marks.toTeams.at(-1)?.value);
+  const unused = [20, 30, 60].filter((value) => value !== week.marks.findShared(student)?.value);
   await teacher.markTeam(week, student, pick(unused), pick(['points', 'percent']));
 }
 

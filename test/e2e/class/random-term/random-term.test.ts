@@ -1,7 +1,7 @@
 // A model-based test of whole terms. Random events change the truth, and a teacher grades as the
 // manual says. Whenever a command exits with 1, the teacher follows its advice. The term must end
 // with the true grades, and no command may change an unrelated grade on the way. TERM_SEEDS selects
-// other seeds, such as `7` or `1-100`. Each seed plays two terms, one of them all about teams.
+// other seeds, such as `7` or `1-100`. Each seed plays two terms, one of them all about a team.
 import { expect, it, onTestFailed } from 'vitest';
 import { createTempDir } from '../../../../learner/testing/temporary-course.ts';
 import { seededRandom } from '../../../../libraries/kit/random.ts';
@@ -18,16 +18,14 @@ import {
   submit,
   writeCode,
 } from './events.ts';
-import { dayMs, type School, Week } from './school.ts';
+import { dayMs, type School, type Student, Week } from './school.ts';
 import { Teacher } from './teacher.ts';
-import { teamEvents } from './team-events.ts';
-import type { Student } from './teams.ts';
 import { getTrueTermGrade } from './true-grades.ts';
 import type { Turn } from './turn.ts';
 
 reuseGradings();
 
-type Step = EventName | 'any' | 'any about teams';
+type Step = EventName | 'any';
 type Term = Omit<Turn, 'week' | 'student'>;
 
 /** The seeds from 1 to this one always run, and must find an occasion for the whole script. */
@@ -48,25 +46,23 @@ const mixedScript: Step[] = [
   'any',
   'change the worth',
   'mark the team',
-  'leave a marked team',
+  'upload better work after a mark',
   'any',
   'any',
   'any',
 ];
 
 const teamScript: Step[] = [
-  'form a team',
   'extend for the team',
-  'any about teams',
-  'upload and download',
+  'teammates upload different code',
   'mark the team',
-  'give points',
-  'mark another team',
-  'any about teams',
-  'the assistant marks a team that has changed',
+  'rename a team',
+  'both mark',
+  'upload better work after a mark',
+  'merge',
   "a team's uploader drops the class",
-  'any about teams',
-  'any about teams',
+  'any',
+  'any',
 ];
 
 /** Any eight seeds in a row have each platform with and without a shared roster. */
@@ -110,7 +106,8 @@ async function startWeek(term: Term, week: Week): Promise<void> {
   const uploaders = week.students.filter(({ first }) => first !== 'Emil');
   const partners = uploaders.filter(({ hasDoctorsNote }) => week.number > 1 || !hasDoctorsNote);
   const emil = week.students.find((one) => !uploaders.includes(one))!;
-  week.move([emil, pick(partners)], week.createTeam());
+  const team = { name: 'Quorum 1' };
+  week.teams.set(emil, team).set(pick(partners), team);
   if (pick([true, false])) await teacher.extend(week, pick(week.students.slice(2)), pick([1, 3]));
   for (const student of uploaders.slice(pick([0, 1]))) {
     const turn = { ...term, week, student };
@@ -136,11 +133,7 @@ async function playScript(term: Term, script: readonly Step[]): Promise<EventNam
   const skipped: EventName[] = [];
   for (const step of script) {
     const name =
-      step === 'any' || step === 'any about teams'
-        ? pick(
-            (Object.keys(step === 'any' ? events : teamEvents) as EventName[]).filter(isPossible),
-          )
-        : step;
+      step === 'any' ? pick((Object.keys(events) as EventName[]).filter(isPossible)) : step;
     if (!isPossible(name)) {
       skipped.push(name);
       continue;
@@ -195,7 +188,7 @@ for (const [seed, options] of splitCases(seeds, sampleSize))
   });
 
 for (const [seed, options] of splitCases(seeds, 1))
-  it(`ends a week of changing teams with the true grades, with seed ${seed}`, options, async () => {
+  it(`ends a team's week with the true grades, with seed ${seed}`, options, async () => {
     const skipped = await playTerm(seed, teamScript, [2]);
     if (seed === 1) expect(skipped).toEqual([]);
   });

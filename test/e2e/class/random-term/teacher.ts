@@ -2,10 +2,9 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { CourseRun } from '../../../../bin/testing/course-process.ts';
 import type { Computer } from './computer.ts';
-import { exercise, type Upload, type Week } from './school.ts';
-import type { Student } from './teams.ts';
-import { draftTeamMark, getTrueExtensionDays, getTruePoints, listWork } from './true-grades.ts';
-import { addTeamMark, listExtensions, listMarks } from './true-marks.ts';
+import { exercise, type Student, type Upload, type Week } from './school.ts';
+import { getEarnedPercent, getTruePoints, listWork } from './true-grades.ts';
+import { findMark, getExtensionDays } from './true-marks.ts';
 
 export type Unit = 'points' | 'percent';
 
@@ -47,17 +46,6 @@ export class Teacher {
     await this.catchUp(week);
   }
 
-  /** Grades with edited teams. That must stop for one question if, and only if, it affects anyone. */
-  async expectTeamQuestion(week: Week, affected: readonly Student[]): Promise<void> {
-    const { code, err } = await this.computer.run(['grade'], { out: week.out, students: [] });
-    const subjects = err.match(/^ {2}.*? would (get|lose)/gm) ?? [];
-    expect(this.#listNamed(subjects.join()), 'the students in the question').toEqual(
-      this.students.filter((one) => affected.includes(one)),
-    );
-    expect(err.split('roster=saved').length - 1).toBe(affected.length > 0 ? 1 : 0);
-    expect(code === 2).toBe(affected.length > 0);
-  }
-
   /** Runs `class grade`, and follows its advice until it exits with 0. */
   async grade(week: Week, ...firstArgs: string[]): Promise<void> {
     await this.#dropOutdatedChoices();
@@ -95,7 +83,7 @@ export class Teacher {
     percent: number,
     unit: Unit = 'percent',
   ): Promise<void> {
-    addTeamMark(week, draftTeamMark(week, student, percent));
+    week.marks.giveToTeam(student, percent);
     await this.adjust(week, 'override', student, ...formatMark(week, percent, unit), '--team');
   }
 
@@ -109,7 +97,7 @@ export class Teacher {
   async extendTeam(week: Week, student: Student, days: number): Promise<void> {
     const patient = week.getTeam(student).find(({ hasDoctorsNote }) => hasDoctorsNote);
     if (patient) await this.extend(week, patient, sickDays);
-    addTeamExtension(week, student, days);
+    week.extensions.giveToTeam(student, days);
     await this.adjust(week, 'extend', student, `${days}d`, '--team');
   }
 
@@ -131,7 +119,7 @@ export class Teacher {
         student.first,
       ).toMatchObject({
         total: getTruePoints(week, student),
-        extensionDays: getTrueExtensionDays(week, student),
+        extensionDays: getExtensionDays(week, student),
       });
     }
   }
@@ -194,7 +182,7 @@ export class Teacher {
     // Looking up a time on the platform shows the teacher that there are newer uploads.
     const isBehind = this.#isBehind(week);
     if (!isBehind && (await this.#chooseAttempts(week, text))) return [];
-    if (!isBehind && (await this.#chooseRival(week, text))) return [];
+    if (!isBehind && (await this.#keepPoints(week, text))) return [];
     const answers: string[] = [];
     for (const question of text.split('When did ').slice(1)) {
       const student = this.students.find(({ first }) => question.split('?')[0]!.includes(first))!;
@@ -225,35 +213,23 @@ export class Teacher {
   async #rescalePoints(week: Week, text: string): Promise<boolean> {
     const asked = this.#listNamed(text.match(/How many manual points does [^?]*/g)?.join() ?? '');
     for (const student of asked) {
-      expect(listMarks(week, student), student.first).toHaveLength(1);
-      await this.mark(week, student, listMarks(week, student)[0]!, 'percent');
+      await this.mark(week, student, findMark(week, student)!.value, 'percent');
     }
     return asked.length > 0;
   }
 
-  /** Runs the first command that's offered to those who have two marks or two extensions. */
-  async #chooseRival(week: Week, text: string): Promise<boolean> {
+  /** Confirms the points that wait because later work earns more, with the first offered command. */
+  async #keepPoints(week: Week, text: string): Promise<boolean> {
     const [, names, line] =
       /What counts for ([^?]*)\? You gave.*? class (.*?) --out/.exec(text) ?? [];
     if (!names || !line) return false;
-    const asked = this.#listNamed(names);
-    const student = asked[0]!;
+    const students = this.#listNamed(names);
+    const student = students[0]!;
+    const { value } = findMark(week, student)!;
+    for (const one of students) expect(getEarnedPercent(week, one), one.first).toBeGreaterThan(value);
     const args = line.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", ''));
-    const isMark = args[0] === 'override';
-    const isForTeam = args.includes('--team');
-    const typed = args[isMark ? 3 : 2]!;
-    const scale = isMark && !typed.endsWith('%') ? 100 / week.worth : 1;
-    const value = Number.parseFloat(typed) * scale;
-    for (const one of asked) {
-      const rivals = (isMark ? listMarks : listExtensions)(week, one);
-      expect(rivals.length, `the values that ${one.first} has`).toBeGreaterThan(1);
-      expect(rivals).toContain(value);
-    }
-    if (!isForTeam) week[isMark ? 'marks' : 'extensions'].giveOwn(student, value);
-    else if (isMark) addTeamMark(week, draftTeamMark(week, student, value));
-    else addTeamExtension(week, student, value);
-    // The answer must leave alone a teammate who has points of their own.
-    const students = isMark ? asked : week.getTeam(student);
+    if (args.includes('--team')) week.marks.giveToTeam(student, value);
+    else week.marks.giveOwn(student, value);
     expect((await this.computer.run(args, { out: week.out, students })).code).toBeLessThan(2);
     return true;
   }
@@ -327,11 +303,6 @@ export class Teacher {
 function formatMark({ worth }: Week, percent: number, unit: Unit): string[] {
   const points = unit === 'percent' ? `${percent}%` : `${(percent * worth) / 100}`;
   return [exercise, points, '--no-late-penalty', '--reason', 'interview'];
-}
-
-function addTeamExtension(week: Week, student: Student, days: number): void {
-  const authors = listWork(week, student).map((upload) => upload.student);
-  week.extensions.toTeams.push(week.extensions.draft(student, days, authors));
 }
 
 function countUploads({ uploads }: Week): number {
