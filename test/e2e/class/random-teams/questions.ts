@@ -58,7 +58,7 @@ function answerAuthors(teacher: Teacher, text: string): string[] {
 }
 
 function parseDisputes(week: Week, text: string): Dispute[] {
-  const blocks = text.matchAll(/^ {4}(\S.*?)(?:, with (.*))?:\n((?: {6}--answer .*\n)+)( {6}It names)?/gm);
+  const blocks = text.matchAll(/^ {4}([^\s,][^,\n]*)(,.*)?:\n((?: {6}--answer .*\n)+)( {6}It names)?/gm);
   return [...blocks].map(([, label = '', carried = '', lines = '', warning]) => ({
     label,
     item: findItem(week, label, carried),
@@ -69,7 +69,7 @@ function parseDisputes(week: Week, text: string): Dispute[] {
   }));
 }
 
-/** A file name without a number is taken to mean the file that has that name now. */
+/** A file name without a number means the file that has that name now. */
 function findItem(week: Week, label: string, carried: string): Item {
   const [, name = '', number] = /^(.*?)(?:#(\d+))?$/.exec(label)!;
   const namesakes = week.received.filter((one) => one.name === name);
