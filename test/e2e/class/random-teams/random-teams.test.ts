@@ -20,7 +20,7 @@ reuseGradings();
 /** These always run. Together they bring about every event and situation. */
 const sampleSeeds = [1, 2, 3, 4, 5, 8];
 const weeksPerSeed = 2;
-const eventsPerWeek = 10;
+const eventsPerWeek = 12;
 const eventNames = Object.keys(events) as EventName[];
 /** Moves come up more often than the rest, because they're what the rules are for. */
 const weightedEvents: EventName[] = [
@@ -52,7 +52,25 @@ const firstRosters = {
   },
 } satisfies Record<string, (week: Week, pick: Pick) => Seating>;
 
-async function playWeek(week: Week, desk: Desk, tally: Tally, pick: Pick): Promise<void> {
+/** Draws events from the deck. One that has no occasion yet stays in it. */
+async function playEvents(teacher: Teacher, deck: EventName[]): Promise<void> {
+  const { desk, tally, pick } = teacher;
+  for (let played = 0; played < eventsPerWeek; ) {
+    // An upload is always possible, so the week can go on.
+    if (!deck.includes('an upload and a download')) deck.push('an upload and a download');
+    const name = pick(deck);
+    const index = desk.log.push(`## ${name}`) - 1;
+    if ((await events[name](teacher)) === false) {
+      desk.log.splice(index, 1);
+      continue;
+    }
+    deck.splice(deck.indexOf(name), 1);
+    tally.count(name);
+    played++;
+  }
+}
+
+async function playWeek(week: Week, desk: Desk, tally: Tally, pick: Pick, deck: EventName[]) {
   const { rules, seating } = week;
   desk.log.push(`# Week ${week.number}, ${JSON.stringify(rules)}: ${formatSeating(seating)}`);
   const kind = pick([...(Object.keys(firstRosters) as (keyof typeof firstRosters)[]), 'a correct roster']);
@@ -70,16 +88,7 @@ async function playWeek(week: Week, desk: Desk, tally: Tally, pick: Pick): Promi
   }
   if (week.waiting.length === 0) submit(teacher, pick(week.students));
   await teacher.download();
-  for (let played = 0; played < eventsPerWeek; ) {
-    const name = pick(weightedEvents);
-    const index = desk.log.push(`## ${name}`) - 1;
-    if ((await events[name](teacher)) === false) {
-      desk.log.splice(index, 1);
-      continue;
-    }
-    tally.count(name);
-    played++;
-  }
+  await playEvents(teacher, deck);
   desk.log.push('## The week ends');
   await teacher.merge();
   await teacher.grade([], 'current', false);
@@ -90,6 +99,7 @@ async function playSeed(seed: number, tally: Tally): Promise<void> {
   const random = seededRandom(seed);
   const pick: Pick = (items) => items[random.intn(items.length)]!;
   const desk = new Desk(createTempDir());
+  const deck = [...weightedEvents];
   let seating = createSeating();
   try {
     for (let number = 1; number <= weeksPerSeed; number++) {
@@ -99,7 +109,7 @@ async function playSeed(seed: number, tally: Tally): Promise<void> {
         isIndividual: number > 1 && pick([true, false, false, false]),
       };
       const week = new Week(number, rules, shuffleTeams({ pick }, seating), seating);
-      await playWeek(week, desk, tally, pick);
+      await playWeek(week, desk, tally, pick, deck);
       seating = week.seating;
     }
   } catch (cause) {

@@ -240,13 +240,15 @@ export class Teacher {
 
   /** Selects the offered answers that link a student to themselves. First names never change. */
   confirmSamePeople(text: string): string[] {
-    return [...text.matchAll(/--answer '([^'=]*)=([^']*)'/g)]
+    const links = [...text.matchAll(/--answer '([^'=]*)=([^']*)'/g)]
       .filter(
         ([, subject, value]) =>
           subject === 'equal names' ||
           this.students.some(({ first }) => subject!.includes(first) && value!.includes(first)),
       )
-      .flatMap(([, subject, value]) => ['--answer', `${subject}=${value}`]);
+      .map(([, subject, value]) => [subject, value] as const);
+    // After two renames, both of the old names are offered.
+    return [...new Map(links)].flatMap(([subject, value]) => ['--answer', `${subject}=${value}`]);
   }
 
   /** Chooses a team's newest work, if the command can't tell which that is. */
