@@ -85,7 +85,8 @@ export class Desk {
     }
     const folder = `submissions/week-0${week.number}`;
     mkdirSync(join(this.dir, folder), { recursive: true });
-    for (const one of latest) this.#write(`${folder}/${one.name}`, pack(week, one), one.submittedMs);
+    for (const one of latest)
+      this.#write(`${folder}/${one.name}`, pack(week, one), one.submittedMs);
     return folder;
   }
 
@@ -130,5 +131,7 @@ export const version = ${version};
 /** Like most zip files, this has the school's local time (UTC), but doesn't name the zone. */
 function zip(files: Record<string, string | Uint8Array>, ms: number): Uint8Array {
   const entries = Object.entries(files).map(([name, content]) => [name, Buffer.from(content)]);
-  return zipSync(Object.fromEntries(entries), { mtime: new Date(ms).toISOString().replace('Z', '') });
+  return zipSync(Object.fromEntries(entries), {
+    mtime: new Date(ms).toISOString().replace('Z', ''),
+  });
 }

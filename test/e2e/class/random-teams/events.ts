@@ -10,15 +10,25 @@ import {
   listSeated,
   type Seating,
   type Student,
+  type Target,
   type Team,
   type Upload,
 } from './school.ts';
-import type { Target, Teacher } from './teacher.ts';
-import { findCountedWork } from './true-grades.ts';
+import type { Teacher } from './teacher.ts';
+import { findCountedWork, findMark } from './true-grades.ts';
 
 type WeekEvent = (teacher: Teacher) => Promise<unknown>;
 
-const spareTeamNames = ['Falcons', 'Herons', 'Ravens', 'Storks', 'Swifts', 'Owls', 'Geese', 'Doves'];
+const spareTeamNames = [
+  'Falcons',
+  'Herons',
+  'Ravens',
+  'Storks',
+  'Swifts',
+  'Owls',
+  'Geese',
+  'Doves',
+];
 
 export const events = {
   'an upload': async (teacher) => submit(teacher, teacher.pick(teacher.week.students)),
@@ -63,15 +73,17 @@ export const events = {
     const { text } = await desk.run(['grade', '--answer', 'roster=current'], week.out);
     const isOffered = text.includes('roster=previous');
     if (!isOffered) desk.writeRoster(exemption.roster);
-    await teacher.grade(isOffered ? ['--answer', 'roster=previous'] : [], isOffered ? 'saved' : 'current');
+    await teacher.grade(
+      isOffered ? ['--answer', 'roster=previous'] : [],
+      isOffered ? 'saved' : 'current',
+    );
     return desk.writeRoster(exemption.roster);
   },
   'a team is renamed': async (teacher) => {
     const { week, pick, exemption } = teacher;
     if (week.teams.length === 0) return false;
     await catchUp(teacher);
-    const isFree = (name: string) =>
-      !teacher.desk.log.some((line) => line.includes(`=${name}`));
+    const isFree = (name: string) => !teacher.desk.log.some((line) => line.includes(`=${name}`));
     const name = spareTeamNames.find(isFree);
     if (!name) return false;
     pick(week.teams).name = name;
@@ -113,7 +125,9 @@ export const events = {
   'the assistant marks a copy': async (teacher) => {
     await teacher.merge();
     const targets = [...listMarkable(teacher), ...listIndividuals(teacher).slice(0, 2)];
-    return targets.length > 0 && teacher.markCopy(teacher.pick(targets), pickValue(teacher, 'points'));
+    return (
+      targets.length > 0 && teacher.markCopy(teacher.pick(targets), pickValue(teacher, 'points'))
+    );
   },
   'a merge': async (teacher) => teacher.hasUnmergedCopy && teacher.merge(),
   'both markers set the same points': async (teacher) => {
@@ -137,13 +151,21 @@ export function submit(teacher: Teacher, student: Student): void {
   const keepsCopies = week.rules.delivery === 'folder' && week.rules.attempts === 'best';
   const copies = [...week.received, ...week.waiting].filter((one) => one.source === source).length;
   const name = keepsCopies && copies > 0 ? `${source.name} (${copies + 1}).zip` : fileName;
-  tally.count(isStudent(source) ? "an upload under a student's name" : "an upload under a team's name");
-  if (week.received.some((one) => one.name === name)) tally.count(`a replaced file in a ${week.rules.delivery}`);
+  tally.count(
+    isStudent(source) ? "an upload under a student's name" : "an upload under a team's name",
+  );
+  if (week.received.some((one) => one.name === name))
+    tally.count(`a replaced file in a ${week.rules.delivery}`);
   const upload = write(teacher, student, { name, source, ...sign(teacher, student) });
   week.waiting = [...week.waiting.filter((one) => one.name !== name), upload];
 }
 
-export const signatureKinds = ['one name', 'all names', 'remembered names', 'forged names'] as const;
+export const signatureKinds = [
+  'one name',
+  'all names',
+  'remembered names',
+  'forged names',
+] as const;
 
 function sign({ week, pick, tally }: Teacher, student: Student) {
   const kind = pick([...signatureKinds, 'one name', 'all names', 'all names']);
@@ -228,7 +250,9 @@ function isShownRightly(teacher: Teacher, student: Student): boolean {
 }
 
 function listIndividuals(teacher: Teacher): Target[] {
-  return teacher.week.students.flatMap((named) => (isShownRightly(teacher, named) ? { named } : []));
+  return teacher.week.students.flatMap((named) =>
+    isShownRightly(teacher, named) ? { named } : [],
+  );
 }
 
 /** Lists the ways to name a team's work, and the teams that have none. */
@@ -238,10 +262,7 @@ function listMarkable(teacher: Teacher): Target[] {
     const item = findCountedWork(week, named as Student);
     const owners = week.listEnrolled(item?.owners ?? []);
     // The command can't replace the points of an author whom it doesn't know about.
-    const hasHiddenPoints = (one: Student) => {
-      const { own, team } = week.getGrants('points', one);
-      return !isShownRightly(teacher, one) && (own ?? team) !== undefined;
-    };
+    const hasHiddenPoints = (one: Student) => !isShownRightly(teacher, one) && findMark(week, one);
     return item && owners.length > 1 && !owners.some(hasHiddenPoints) ? { named, item } : [];
   });
   const absent = listTeams(teacher).filter(({ item }) =>

@@ -10,7 +10,8 @@
 //
 // Only the students whom the roster wrongly adds or omits are exempt, and only until the teacher
 // answers about the upload or vouches for a roster that's right about it. The same goes for what a
-// team was given without an upload.
+// team was given without an upload. A misfiled upload's authors may also keep their points in spite
+// of newer work by another team, which then looks like the same team.
 import {
   type Item,
   isStudent,
@@ -56,7 +57,8 @@ export class Exemption {
     this.roster = roster;
     for (const [item, students] of this.#misfiled) {
       const { source, owners } = item;
-      const hasMoved = isStudent(source) && roster.has(source) && before.get(source) !== roster.get(source);
+      const hasMoved =
+        isStudent(source) && roster.has(source) && before.get(source) !== roster.get(source);
       if (this.week.areSame(this.#listSeated(item, before), this.#listSeated(item))) continue;
       if (this.week.areSame(this.#listSeated(item), owners)) this.#misfiled.set(item, []);
       else if (!hasMoved && !this.#answered.has(item))

@@ -1,8 +1,28 @@
 // The teacher's answers. Each is true, and is given in a way that the command's output offers.
 import { expect } from 'vitest';
-import { type Item, isStudent, type Student, type Week } from './school.ts';
-import type { Teacher } from './teacher.ts';
+import type { Exemption } from './exemption.ts';
+import {
+  type GrantKind,
+  type Item,
+  isStudent,
+  type Picker,
+  type Student,
+  type Target,
+  type Week,
+} from './school.ts';
+import type { Tally } from './tally.ts';
 import { findCountedWork, getExtensionHours } from './true-grades.ts';
+
+/** What the teacher knows and can do, as far as answers need it. */
+interface Teacher {
+  readonly week: Week;
+  readonly exemption: Exemption;
+  readonly tally: Tally;
+  readonly pick: Picker;
+  chooseAttempt(student: Student, number: string): Promise<void>;
+  mergeIfMarked(target: Target): Promise<boolean>;
+  runOffered(args: string[], kind: GrantKind, target: Target, value?: number): Promise<void>;
+}
 
 /** An upload in the question about authors, and the answers that are offered for it. */
 interface Dispute {
@@ -18,7 +38,7 @@ export async function answerQuestions(teacher: Teacher, text: string): Promise<s
     const args = answer(teacher, text);
     if (args.length > 0) return args;
   }
-  if (!(await chooseValue(teacher, text)))
+  if (!(await chooseAttempt(teacher, text)) && !(await chooseValue(teacher, text)))
     expect.fail("The command asks nothing that the teacher can answer, but doesn't exit with 0.");
   return [];
 }
@@ -41,8 +61,9 @@ function answerAuthors(teacher: Teacher, text: string): string[] {
     .find((source) =>
       disputes.every(
         (one) =>
-          listTrue(one).some(({ answer, reason }) => answer === source || reason.includes(source)) &&
-          !(source === 'named' && one.isSkippedByNamed),
+          listTrue(one).some(
+            ({ answer, reason }) => answer === source || reason.includes(source),
+          ) && !(source === 'named' && one.isSkippedByNamed),
       ),
     );
   if (forAll && pick([true, false])) {
@@ -58,12 +79,18 @@ function answerAuthors(teacher: Teacher, text: string): string[] {
 }
 
 function parseDisputes(week: Week, text: string): Dispute[] {
-  const blocks = text.matchAll(/^ {4}([^\s,][^,\n]*)(,.*)?:\n((?: {6}--answer .*\n)+)( {6}It names)?/gm);
+  const blocks = text.matchAll(
+    /^ {4}([^\s,][^,\n]*)(,.*)?:\n((?: {6}--answer .*\n)+)( {6}It names)?/gm,
+  );
   return [...blocks].map(([, label = '', carried = '', lines = '', warning]) => ({
     label,
     item: findItem(week, label, carried),
     options: [...lines.matchAll(/--answer '?[^=]*=(.*?)'? {2}(.*?) \((.*)\)$/gm)].map(
-      ([, answer = '', names = '', reason = '']) => ({ answer, students: listNamed(week, names), reason }),
+      ([, answer = '', names = '', reason = '']) => ({
+        answer,
+        students: listNamed(week, names),
+        reason,
+      }),
     ),
     isSkippedByNamed: warning !== undefined,
   }));
@@ -97,23 +124,41 @@ export function formatOwners(week: Week, { owners }: Item): string {
   return students.map(({ id }) => id).join() || 'ignore';
 }
 
+/** Says which upload is a student's newest, if the class can't tell. */
+async function chooseAttempt(teacher: Teacher, text: string): Promise<boolean> {
+  const { week } = teacher;
+  const [, name, list] = /Which attempt of (.*) counts\? They differ (.*)/.exec(text) ?? [];
+  if (!name || !list) return false;
+  const student = listNamed(week, name)[0]!;
+  const attempts = [...list.matchAll(/(\d+) is "([^"]*)"/g)];
+  const newest = findCountedWork(week, student)?.name;
+  // A misfiled upload can leave the teacher without a true answer.
+  const [, number = ''] =
+    attempts.findLast(([, , entry]) => newest && entry!.startsWith(newest)) ?? attempts.at(-1)!;
+  await teacher.chooseAttempt(student, number);
+  return true;
+}
+
 /** Runs one of the commands that are offered for points or extensions in doubt. */
 async function chooseValue(teacher: Teacher, text: string): Promise<boolean> {
   const { week, pick, tally } = teacher;
-  const [, names, lines] = /What counts for ([^?]*)\?.*\n.*\n((?: +npx course .*\n)+)/.exec(text) ?? [];
+  const [, names, lines] =
+    /What counts for ([^?]*)\?.*\n.*\n((?: +npx course .*\n)+)/.exec(text) ?? [];
   if (!names || !lines) return false;
   const asked = listNamed(week, names);
   const commands = [...lines.matchAll(/class (.*) --out/g)].map(([, line]) =>
     line!.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", '')),
   );
   const kind = commands[0]![0] === 'override' ? 'points' : 'extension';
-  const getValue = (args: string[]) => Number.parseFloat(args[kind === 'points' ? 3 : 2]!) || undefined;
+  const getValue = (args: string[]) =>
+    Number.parseFloat(args[kind === 'points' ? 3 : 2]!) || undefined;
   const named = week.students.find(({ id }) => id === commands[0]![1])!;
   // Whether points still stand is the teacher's judgment, but an extension was a promise.
   const promised = commands.find((one) => getValue(one) === getExtensionHours(week, named));
   const args = (kind === 'extension' && promised) || pick(commands);
   const work = kind === 'points' ? findCountedWork(week, named) : undefined;
-  const team = work && week.areSame(work.owners, asked) ? work : { owners: asked, source: named, listed: [] };
+  const team =
+    work && week.areSame(work.owners, asked) ? work : { owners: asked, source: named, listed: [] };
   const target = { named, item: args.includes('--team') ? team : undefined };
   if (kind === 'points' && (await teacher.mergeIfMarked(target))) return true;
   tally.count(`an answer about ${kind}`);

@@ -10,10 +10,18 @@ import { nightly } from '../../../support/nightly.ts';
 import { listSeeds } from '../../../support/seeds.ts';
 import { reuseGradings } from '../reuse-gradings.ts';
 import { Desk } from './desk.ts';
-import { type EventName, events, give, listTeams, shuffleTeams, signatureKinds, submit } from './events.ts';
-import { formatSeating, type Seating, type Team, Week } from './school.ts';
+import {
+  type EventName,
+  events,
+  give,
+  listTeams,
+  shuffleTeams,
+  signatureKinds,
+  submit,
+} from './events.ts';
+import { formatSeating, type Picker, type Seating, type Team, Week } from './school.ts';
 import { Tally } from './tally.ts';
-import { type Pick, Teacher } from './teacher.ts';
+import { Teacher } from './teacher.ts';
 
 reuseGradings();
 
@@ -34,10 +42,22 @@ const weightedEvents: EventName[] = [
 
 /** Eight students in three teams. */
 function createSeating(): Seating {
-  const names = ['Ada Abel', 'Ben Brandt', 'Cleo Costa', 'Dana Diaz', 'Emil Engel', 'Finn Frey', 'Gita Gupta', 'Hugo Horn'];
+  const names = [
+    'Ada Abel',
+    'Ben Brandt',
+    'Cleo Costa',
+    'Dana Diaz',
+    'Emil Engel',
+    'Finn Frey',
+    'Gita Gupta',
+    'Hugo Horn',
+  ];
   const teams: Team[] = ['Otters', 'Pandas', 'Tigers'].map((name) => ({ name }));
   return new Map(
-    names.map((name, index) => [{ name, id: String(6_100_231 + 113 * index) }, teams[Math.floor(index / 3)]]),
+    names.map((name, index) => [
+      { name, id: String(6_100_231 + 113 * index) },
+      teams[Math.floor(index / 3)],
+    ]),
   );
 }
 
@@ -50,7 +70,7 @@ const firstRosters = {
     const misspelled = { name: `${seating.get(student)?.name.slice(0, -1) ?? 'Lion'}z` };
     return new Map([...seating, [student, pick([...teams, misspelled, undefined])]]);
   },
-} satisfies Record<string, (week: Week, pick: Pick) => Seating>;
+} satisfies Record<string, (week: Week, pick: Picker) => Seating>;
 
 /** Draws events from the deck. One that has no occasion yet stays in it. */
 async function playEvents(teacher: Teacher, deck: EventName[]): Promise<void> {
@@ -70,20 +90,31 @@ async function playEvents(teacher: Teacher, deck: EventName[]): Promise<void> {
   }
 }
 
-async function playWeek(week: Week, desk: Desk, tally: Tally, pick: Pick, deck: EventName[]) {
+async function playWeek(week: Week, desk: Desk, tally: Tally, pick: Picker, deck: EventName[]) {
   const { rules, seating } = week;
   desk.log.push(`# Week ${week.number}, ${JSON.stringify(rules)}: ${formatSeating(seating)}`);
-  const kind = pick([...(Object.keys(firstRosters) as (keyof typeof firstRosters)[]), 'a correct roster']);
+  const kind = pick([
+    ...(Object.keys(firstRosters) as (keyof typeof firstRosters)[]),
+    'a correct roster',
+  ]);
   const teacher = new Teacher(week, desk, tally, pick, firstRosters[kind](week, pick));
   tally.count(kind);
-  tally.count(rules.isIndividual ? 'an individual week' : `a week in which the ${rules.attempts} attempt counts`);
-  if (pick([true, false, false]) && (await give(teacher, 'extension', listTeams(teacher))) !== false) {
+  tally.count(
+    rules.isIndividual
+      ? 'an individual week'
+      : `a week in which the ${rules.attempts} attempt counts`,
+  );
+  if (
+    pick([true, false, false]) &&
+    (await give(teacher, 'extension', listTeams(teacher))) !== false
+  ) {
     tally.count('an extension before grading');
     await events['another member moves'](teacher);
   }
   for (const student of week.students) {
     const isFirstInTeam = week.listCoworkers(student)[0] === student;
-    if (isFirstInTeam && pick([true, true, true, true, false])) submit(teacher, pick(week.listCoworkers(student)));
+    if (isFirstInTeam && pick([true, true, true, true, false]))
+      submit(teacher, pick(week.listCoworkers(student)));
     else if (isFirstInTeam) tally.count('absent students');
   }
   if (week.waiting.length === 0) submit(teacher, pick(week.students));
@@ -97,7 +128,7 @@ async function playWeek(week: Week, desk: Desk, tally: Tally, pick: Pick, deck: 
 
 async function playSeed(seed: number, tally: Tally): Promise<void> {
   const random = seededRandom(seed);
-  const pick: Pick = (items) => items[random.intn(items.length)]!;
+  const pick: Picker = (items) => items[random.intn(items.length)]!;
   const desk = new Desk(createTempDir());
   const deck = [...weightedEvents];
   let seating = createSeating();
@@ -113,10 +144,20 @@ async function playSeed(seed: number, tally: Tally): Promise<void> {
       seating = week.seating;
     }
   } catch (cause) {
-    if (process.env.DEBUG_DIR) appendFileSync(`${process.env.DEBUG_DIR}/${seed}.log`, `${desk.log.join('\n')}\nFAIL ${(cause as Error).message}\n`); else // DEBUG
-    console.log(desk.log.join('\n'));
+    if (process.env.DEBUG_DIR)
+      appendFileSync(
+        `${process.env.DEBUG_DIR}/${seed}.log`,
+        `${desk.log.join('\n')}\nFAIL ${(cause as Error).message}\n`,
+      );
+    // DEBUG
+    else console.log(desk.log.join('\n'));
     throw new Error(`With TEAM_SEEDS=${seed}: ${(cause as Error).message}`, { cause });
-  } finally { if (process.env.DEBUG_DIR) appendFileSync(`${process.env.DEBUG_DIR}/tally`, `${JSON.stringify([seed, [...tally.counts]])}\n`); // DEBUG
+  } finally {
+    if (process.env.DEBUG_DIR)
+      appendFileSync(
+        `${process.env.DEBUG_DIR}/tally`,
+        `${JSON.stringify([seed, [...tally.counts]])}\n`,
+      ); // DEBUG
   }
 }
 

@@ -57,6 +57,15 @@ export interface Grants {
 
 export type GrantKind = 'points' | 'extension';
 
+/** Picks one of some items at random. */
+export type Picker = <const T>(items: readonly T[]) => T;
+
+/** Whom the teacher names in a command, and the team's upload or members if it's for a team. */
+export interface Target {
+  readonly named: Item['source'];
+  readonly item?: Item | undefined;
+}
+
 export interface WeekRules {
   readonly attempts: 'best' | 'last';
   /** In an individual week, everyone works alone, although the roster still has teams. */

@@ -7,23 +7,16 @@ import {
   type Grant,
   type GrantKind,
   hourMs,
-  type Item,
   isStudent,
+  type Picker,
   type Seating,
   type Student,
+  type Target,
   type Upload,
   type Week,
 } from './school.ts';
 import type { Tally } from './tally.ts';
-import { getTruePoints } from './true-grades.ts';
-
-export type Pick = <const T>(items: readonly T[]) => T;
-
-/** Whom the teacher names in a command, and the team's upload or members if it's for a team. */
-export interface Target {
-  readonly named: Item['source'];
-  readonly item?: Item | undefined;
-}
+import { findCountedWork, findMark, getTruePoints } from './true-grades.ts';
 
 /** Points that a second marker has set in a copy of the week. */
 interface CopiedMark extends Target {
@@ -42,12 +35,15 @@ export class Teacher {
   #unmerged: CopiedMark | undefined;
   #grades = new Map<string, number | null>();
   #isGraded = false;
+  #hasOpenQuestions = false;
+  /** The students whose newest attempt the teacher had to choose. */
+  readonly #chosenFor = new Set<Student>();
 
   constructor(
     readonly week: Week,
     readonly desk: Desk,
     readonly tally: Tally,
-    readonly pick: Pick,
+    readonly pick: Picker,
     roster: Seating,
   ) {
     this.exemption = new Exemption(week, roster);
@@ -70,6 +66,7 @@ export class Teacher {
   async download(keepsDropouts = true): Promise<void> {
     const { week, desk } = this;
     week.nowMs += 2 * hourMs;
+    if (week.waiting.length > 0) await this.#dropChoices();
     this.downloaded.push(...week.waiting);
     for (const upload of week.waiting.splice(0)) this.#receive(upload);
     const listed = this.downloaded.filter(
@@ -78,11 +75,13 @@ export class Teacher {
     const setup = this.#isGraded
       ? []
       : ['--roster', 'roster.csv', '--assignment', desk.writeAssignment(week)];
+    for (const { item } of week.teamGrants) this.exemption.add(item!);
     this.#isGraded = true;
     await this.grade([desk.writeSubmissions(week, listed), ...setup]);
   }
 
   async addEmail(upload: Upload): Promise<void> {
+    await this.#dropChoices();
     this.#receive(upload);
     const file = this.desk.writeEmail(this.week, upload);
     const time = new Date(upload.submittedMs).toISOString();
@@ -119,6 +118,18 @@ export class Teacher {
   async runOffered(args: string[], kind: GrantKind, target: Target, value: number | undefined) {
     this.noteGiven(kind, target, value);
     await this.#run(args);
+  }
+
+  async chooseAttempt(student: Student, number: string): Promise<void> {
+    this.#chosenFor.add(student);
+    await this.#run(['attempt', student.name, number]);
+  }
+
+  /** A chosen attempt would keep counting in spite of newer work. */
+  async #dropChoices(): Promise<void> {
+    for (const { name } of this.week.listEnrolled([...this.#chosenFor]))
+      await this.desk.run(['attempt', name, 'none'], this.week.out);
+    this.#chosenFor.clear();
   }
 
   /** Has a second marker set points in a copy. They only become true when the copy is merged. */
@@ -163,9 +174,11 @@ export class Teacher {
   }
 
   #note(kind: GrantKind, { named, item }: Target, grant: Grant | undefined): void {
-    if (!item) return this.week.giveOwn(kind, named as Student, grant);
-    this.week.giveToTeam(kind, item, grant);
-    this.exemption.add(item);
+    if (item) {
+      this.week.giveToTeam(kind, item, grant);
+      // Before the term's first grading, the class has no roster to look the team up in.
+      if (this.#isGraded || this.week.number > 1) this.exemption.add(item);
+    } else this.week.giveOwn(kind, named as Student, grant);
   }
 
   #createGrant({ item }: Target, value: number | undefined): Grant | undefined {
@@ -179,6 +192,7 @@ export class Teacher {
 
   async #runGrade(args: readonly string[], rosterAnswer: string): Promise<Output> {
     const output = await this.desk.run(['grade', ...args], this.week.out);
+    this.#hasOpenQuestions = false;
     if (output.code !== 2) return this.#judge(output);
     expect(output.text).toContain(`--answer roster=${rosterAnswer}`);
     this.tally.count(`the answer roster=${rosterAnswer}`);
@@ -194,17 +208,29 @@ export class Teacher {
     const { week, tally } = this;
     expect(output.code, output.text).toBeLessThan(2);
     if (!this.#isGraded) return output;
+    this.#hasOpenQuestions ||= output.text.includes('Questions for you');
     this.#grades = await this.desk.readGrades(week);
     for (const student of week.students) {
-      const grade = this.#grades.get(student.name);
-      const truth = getTruePoints(week, student);
-      const isRight = truth !== null && Math.abs(grade! - truth) < 0.001;
-      if (grade === null) tally.count('held grades');
-      else if (isRight) tally.count('right grades');
-      else if (this.exemption.has(student)) tally.count('wrong but exempt grades');
-      else expect.fail(`${student.name} has ${grade} points, but should ${truth === null ? 'wait' : `have ${truth}`}.`);
+      tally.count(`${this.#judgeGrade(student)} grades`);
     }
     return output;
+  }
+
+  #judgeGrade(student: Student): 'right' | 'held' | 'wrong but exempt' {
+    const { week, exemption } = this;
+    const grade = this.#grades.get(student.name);
+    const truth = getTruePoints(week, student);
+    if (grade === null) return 'held';
+    if (truth !== null && Math.abs(grade! - truth) < 0.001) return 'right';
+    if (exemption.has(student)) return 'wrong but exempt';
+    const mark = findMark(week, student);
+    if (truth === null && grade === mark!.value) {
+      // The teacher's points stand until the class knows whose the newer work is.
+      if (this.#hasOpenQuestions) return 'right';
+      const compared = [mark!.item, findCountedWork(week, student)];
+      if (compared.some((one) => one && exemption.isMisfiled(one))) return 'wrong but exempt';
+    }
+    throw new Error(`${student.name} has ${grade} points, but the truth is ${truth ?? 'open'}.`);
   }
 }
 

@@ -1,18 +1,22 @@
 // A student's grade, from what they really wrote and what the teacher meant. This file uses none of
 // the classroom's code, and never reads a roster or a name.
-import { dayMs, hourMs, type Student, type Upload, type Week } from './school.ts';
+import { dayMs, type Grant, hourMs, type Student, type Upload, type Week } from './school.ts';
 
 /** Returns a student's points, or null if only the teacher can say, so that the grade has to wait. */
 export function getTruePoints(week: Week, student: Student): number | null {
   const work = findCountedWork(week, student);
   const earned = work ? getEarnedPoints(week, student, work) : 0;
-  const { own, team } = week.getGrants('points', student);
-  const mark = own ?? team;
+  const mark = findMark(week, student);
   if (!mark) return earned;
   if (!work || week.received.indexOf(work) < mark.receivedCount) return mark.value;
   // The teacher hasn't seen this work. Points mustn't hide an improvement, or go to another team's.
   const isSameTeam = !mark.item || week.areSame(mark.item.owners, work.owners);
   return isSameTeam && earned <= mark.value ? mark.value : null;
+}
+
+export function findMark(week: Week, student: Student): Grant | undefined {
+  const { own, team } = week.getGrants('points', student);
+  return own ?? team;
 }
 
 /** Returns the last or the best of the uploads that a student wrote. Of equals, it's the oldest. */

@@ -1,8 +1,9 @@
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { exercise, type Student, type Week } from './school.ts';
+import { exercise, type Week } from './school.ts';
 import type { Teacher } from './teacher.ts';
+import type { Student } from './teams.ts';
 import { findMark } from './true-marks.ts';
 
 /** Marks a copy of a week. The marks only become true when the teacher merges them. */
@@ -55,7 +56,8 @@ export class Assistant {
     const agreed = marked.filter((student) => !conflicts.includes(student));
     const { code, out: report } = await merge(agreed);
     expect(report.includes('--keep')).toBe(conflicts.length > 0);
-    const kept = conflicts.length > 0 && (await merge(side === 'mine' ? [] : conflicts, '--keep', side));
+    const kept =
+      conflicts.length > 0 && (await merge(side === 'mine' ? [] : conflicts, '--keep', side));
     for (const student of marked) {
       if (side === 'theirs' || agreed.includes(student))
         week.marks.giveOwn(student, this.#unmerged.get(student)!);

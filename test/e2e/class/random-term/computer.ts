@@ -6,7 +6,8 @@ import { runCourseInProcess } from '../../../../bin/testing/run-course-in-proces
 import { openClass } from '../../../../classroom/index.ts';
 import { readCatalog } from '../../../../exercises/index.ts';
 import { courseRoot } from '../../../../grader/index.ts';
-import type { Student, Week } from './school.ts';
+import type { Week } from './school.ts';
+import type { Student } from './teams.ts';
 import { getTruePoints } from './true-grades.ts';
 
 const catalog = readCatalog(courseRoot);

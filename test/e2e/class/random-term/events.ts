@@ -1,6 +1,7 @@
 import { Assistant } from './assistant.ts';
-import { type Code, dayMs, type Student, type Upload, type Week } from './school.ts';
+import { type Code, dayMs, type Upload, type Week } from './school.ts';
 import type { Teacher, Unit } from './teacher.ts';
+import type { Student } from './teams.ts';
 import { getTruePercent, listWork } from './true-grades.ts';
 import { findMark } from './true-marks.ts';
 import type { Condition, TermEvent, Turn } from './turn.ts';
@@ -125,7 +126,10 @@ export const events = {
     },
   },
   'drop the class': { needs: [canDrop], play: dropClass },
-  "a team's uploader drops the class": { needs: [canDrop, hasTeammate, isUploader], play: dropClass },
+  "a team's uploader drops the class": {
+    needs: [canDrop, hasTeammate, isUploader],
+    play: dropClass,
+  },
   'the assistant marks': { needs: [hasWork], play: markCopy },
   'both mark': {
     needs: [hasWork],

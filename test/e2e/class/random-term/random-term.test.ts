@@ -18,8 +18,9 @@ import {
   submit,
   writeCode,
 } from './events.ts';
-import { dayMs, type School, type Student, Week } from './school.ts';
+import { dayMs, type School, Week } from './school.ts';
 import { Teacher } from './teacher.ts';
+import type { Student } from './teams.ts';
 import { getTrueTermGrade } from './true-grades.ts';
 import type { Turn } from './turn.ts';
 

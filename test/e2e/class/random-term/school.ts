@@ -4,32 +4,12 @@ import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { git, writeFiles } from '../../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../../grader/index.ts';
+import type { Student, Teams } from './teams.ts';
 import { Grants } from './true-marks.ts';
 
 export const dayMs = 24 * 3_600_000;
 export const exercise = 'start/warm-up';
 const stub = readFileSync(join(courseRoot, 'exercises', exercise, 'stub.ts'), 'utf8');
-
-export interface Student {
-  /** Never changes. The platforms' own ids are derived from it. */
-  readonly index: number;
-  /** Stays part of their name, so that the test can find them in any output. */
-  readonly first: string;
-  /** A given name that a rename puts before `first`, with its space. */
-  prefix: string;
-  last: string;
-  number: string;
-  email: string;
-  readonly firstWeek: number;
-  /** A remark in the roster, which excuses any lateness if the teacher is asked about it. */
-  readonly hasDoctorsNote: boolean;
-  /** The roster's extension, which applies to every week. */
-  extraDays: number;
-}
-
-export interface Team {
-  name: string;
-}
 
 export interface Code {
   readonly isCorrect: boolean;
@@ -61,11 +41,10 @@ export interface School {
 
 /** One assignment, with a penalty of 10% for each day late. */
 export class Week {
-  /** Teams last all week. A dropout stays in here, because their team keeps their work. */
-  readonly teams = new Map<Student, Team>();
+  readonly teams: Teams = new Map();
   readonly uploads: Upload[] = [];
-  readonly marks: Grants = new Grants(this);
-  readonly extensions: Grants = new Grants(this);
+  readonly marks: Grants = new Grants(this.teams);
+  readonly extensions: Grants = new Grants(this.teams);
   readonly #downloaded = new Set<Upload>();
   /** Times that the teacher has looked up and entered in the roster. */
   readonly enteredTimes = new Map<Student, number>();

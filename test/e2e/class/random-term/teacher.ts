@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { CourseRun } from '../../../../bin/testing/course-process.ts';
 import type { Computer } from './computer.ts';
-import { exercise, type Student, type Upload, type Week } from './school.ts';
+import { exercise, type Upload, type Week } from './school.ts';
+import type { Student } from './teams.ts';
 import { getEarnedPercent, getTruePoints, listWork } from './true-grades.ts';
 import { findMark, getExtensionDays } from './true-marks.ts';
 
@@ -176,6 +177,8 @@ export class Teacher {
     if (standing) return ['--answer', standing[1]!];
     if (await this.#rescalePoints(week, text)) return [];
     if (text.includes('--groups teams')) return ['--groups', 'teams'];
+    // No one changes teams within a week, but a renamed member can look like a newcomer.
+    if (text.includes('authors=roster')) return ['--answer', 'authors=roster'];
     const patient = this.students.find(({ hasDoctorsNote }) => hasDoctorsNote)!;
     if (text.includes('Notes=ignore')) await this.extend(week, patient, sickDays);
     if (text.includes('Download the submissions again')) return [this.#fetch(week)];
@@ -226,7 +229,8 @@ export class Teacher {
     const students = this.#listNamed(names);
     const student = students[0]!;
     const { value } = findMark(week, student)!;
-    for (const one of students) expect(getEarnedPercent(week, one), one.first).toBeGreaterThan(value);
+    for (const one of students)
+      expect(getEarnedPercent(week, one), one.first).toBeGreaterThan(value);
     const args = line.match(/'[^']*'|\S+/g)!.map((word) => word.replaceAll("'", ''));
     if (args.includes('--team')) week.marks.giveToTeam(student, value);
     else week.marks.giveOwn(student, value);

@@ -1,7 +1,8 @@
 // The rules of the teacher's manual, applied to what really happened. This file uses none of the
 // classroom's code. It never reads a name, so a rename can't change a true grade.
 import { sum } from '../../../../platform/index.ts';
-import { dayMs, type Student, type Upload, type Week } from './school.ts';
+import { dayMs, type Upload, type Week } from './school.ts';
+import type { Student } from './teams.ts';
 import { findMark, getExtensionDays } from './true-marks.ts';
 
 /** Returns a student's term grade, from 0 to 100. */

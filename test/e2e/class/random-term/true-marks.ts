@@ -1,5 +1,7 @@
 // Who has which manual points and extension.
-import type { Student, Team, Week } from './school.ts';
+import type { Student, Team, Teams } from './teams.ts';
+
+type Week = { readonly marks: Grants; readonly extensions: Grants };
 
 /** Points in percent, or an extension in days. Its identity tells a copy whether it knows it. */
 interface Grant {
@@ -12,20 +14,20 @@ export class Grants {
   /** The `exceptions` are the members who have got a value of their own since. */
   readonly toTeams = new Map<Team, Grant & { readonly exceptions: Set<Student> }>();
 
-  constructor(private readonly week: Week) {}
+  constructor(private readonly teams: Teams) {}
 
   giveOwn(student: Student, value: number): void {
     this.own.set(student, { value });
-    this.toTeams.get(this.week.teams.get(student)!)?.exceptions.add(student);
+    this.toTeams.get(this.teams.get(student)!)?.exceptions.add(student);
   }
 
   giveToTeam(member: Student, value: number): void {
-    this.toTeams.set(this.week.teams.get(member)!, { value, exceptions: new Set() });
+    this.toTeams.set(this.teams.get(member)!, { value, exceptions: new Set() });
   }
 
   /** Returns what a student has from their team. */
   findShared(student: Student): Grant | undefined {
-    const grant = this.toTeams.get(this.week.teams.get(student)!);
+    const grant = this.toTeams.get(this.teams.get(student)!);
     return grant?.exceptions.has(student) ? undefined : grant;
   }
 }

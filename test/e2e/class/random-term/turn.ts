@@ -1,6 +1,7 @@
 import type { Assistant } from './assistant.ts';
-import type { Student, Week } from './school.ts';
+import type { Week } from './school.ts';
 import type { Teacher } from './teacher.ts';
+import type { Student } from './teams.ts';
 
 /** The term, and the week and student that an event is about. */
 export interface Turn {
