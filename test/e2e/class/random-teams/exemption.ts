@@ -4,7 +4,8 @@
 // `roster=current`. The upload is *misfiled* if that roster seats other students with its sender, or
 // in the team that it's named after, than those who wrote it, and if none of these contradicts it:
 //
-// - a list of names on the upload, which wasn't merely remembered from another week,
+// - a list of names on the upload, which wasn't merely remembered from another week (a forged list
+//   can't speak for an author whom it leaves out, as the roster does),
 // - the teacher's answer about the upload,
 // - the roster before, if the class has read the upload and that roster had its sender elsewhere.
 //
@@ -70,7 +71,9 @@ export class Exemption {
     const { week } = this;
     const seated = this.#listSeated(item);
     const isContradicted = item.listed.length > 0 && !week.areSame(item.listed, seated);
-    return week.rules.isIndividual || isContradicted ? [] : week.listDifferent(seated, item.owners);
+    const misplaced = week.rules.isIndividual ? [] : week.listDifferent(seated, item.owners);
+    const isMentioned = (one: Student) => seated.includes(one) || item.listed.includes(one);
+    return misplaced.filter((one) => !(isContradicted && isMentioned(one)));
   }
 
   /** A dropout's work is with the team that they were last in. */

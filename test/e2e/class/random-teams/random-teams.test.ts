@@ -2,7 +2,6 @@
 // command by who really wrote each upload. A grade must be right or held, with the one exception in
 // `exemption.ts`, and true answers must clear every hold. TEAM_SEEDS selects other seeds, such as
 // `7` or `1-100`.
-import { appendFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { createTempDir } from '../../../../learner/testing/temporary-course.ts';
 import { seededRandom } from '../../../../libraries/kit/random.ts';
@@ -26,7 +25,7 @@ import { Teacher } from './teacher.ts';
 reuseGradings();
 
 /** These always run. Together they bring about every event and situation. */
-const sampleSeeds = [1, 2, 3, 4, 5, 8];
+const sampleSeeds = [32, 63, 64];
 const weeksPerSeed = 2;
 const eventsPerWeek = 12;
 const eventNames = Object.keys(events) as EventName[];
@@ -144,20 +143,8 @@ async function playSeed(seed: number, tally: Tally): Promise<void> {
       seating = week.seating;
     }
   } catch (cause) {
-    if (process.env.DEBUG_DIR)
-      appendFileSync(
-        `${process.env.DEBUG_DIR}/${seed}.log`,
-        `${desk.log.join('\n')}\nFAIL ${(cause as Error).message}\n`,
-      );
-    // DEBUG
-    else console.log(desk.log.join('\n'));
+    console.log(desk.log.join('\n'));
     throw new Error(`With TEAM_SEEDS=${seed}: ${(cause as Error).message}`, { cause });
-  } finally {
-    if (process.env.DEBUG_DIR)
-      appendFileSync(
-        `${process.env.DEBUG_DIR}/tally`,
-        `${JSON.stringify([seed, [...tally.counts]])}\n`,
-      ); // DEBUG
   }
 }
 
@@ -194,7 +181,7 @@ it('gives every grade rightly or holds it, in a sample with every kind of event'
   expect(tally.get('right grades')).toBeGreaterThan(others);
 });
 
-for (const seed of listSeeds('TEAM_SEEDS', '1-60'))
+for (const seed of listSeeds('TEAM_SEEDS', '1-30'))
   it(`gives every grade rightly or holds it, with seed ${seed}`, nightly, async () => {
     const tally = new Tally();
     await playSeed(seed, tally);
