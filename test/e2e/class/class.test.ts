@@ -116,7 +116,8 @@ describe.skipIf(!hasBubblewrap)(
         '--assignment',
         join(dir, 'assignment.json'),
       ];
-      return ['class', 'grade', syntheticClass.submissionsDir, '--out', join(dir, out), ...files];
+      const options = ['--out', join(dir, out), '--groups', 'teams', ...files];
+      return ['class', 'grade', syntheticClass.submissionsDir, ...options];
     }
 
     const start = (out: string) => startCourse(...listArguments(out));

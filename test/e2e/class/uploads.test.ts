@@ -246,9 +246,9 @@ describe('class add', () => {
 
   it('says when manual points hide the new work', async () => {
     await grade(await download(11, bad, 9));
-    await run('override', '1001', 'start/warm-up', '10', '--reason', 'effort');
+    await run('override', '1001', 'start/warm-up', '9', '--no-late-penalty', '--reason', 'effort');
     const note = 'Your manual points still count';
-    expect(await check(add('warm-up.ts', 10), '10, exit 0')).toContain(note);
+    expect(await check(add('warm-up.ts', 12), '9, exit 0')).toContain(note);
     expect((await grade()).text).not.toContain(note);
   });
 
