@@ -247,7 +247,7 @@ describe('class add', () => {
   it('says when manual points hide the new work', async () => {
     await grade(await download(11, bad, 9));
     await run('override', '1001', 'start/warm-up', '9', '--no-late-penalty', '--reason', 'effort');
-    const note = 'Your manual points still count';
+    const note = 'has changed since you set their points: 1001';
     expect(await check(add('warm-up.ts', 12), '9, exit 0')).toContain(note);
     expect((await grade()).text).not.toContain(note);
   });
