@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { git, writeFiles } from '../../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../../grader/index.ts';
-import { type Student, TeamRoster } from './teams.ts';
+import type { Student, Teams } from './teams.ts';
 import { Grants } from './true-marks.ts';
 
 export const dayMs = 24 * 3_600_000;
@@ -40,10 +40,11 @@ export interface School {
 }
 
 /** One assignment, with a penalty of 10% for each day late. */
-export class Week extends TeamRoster {
+export class Week {
+  readonly teams: Teams = new Map();
   readonly uploads: Upload[] = [];
-  readonly marks: Grants = new Grants(this);
-  readonly extensions: Grants = new Grants(this);
+  readonly marks: Grants = new Grants(this.teams);
+  readonly extensions: Grants = new Grants(this.teams);
   readonly #downloaded = new Set<Upload>();
   /** Times that the teacher has looked up and entered in the roster. */
   readonly enteredTimes = new Map<Student, number>();
@@ -61,7 +62,6 @@ export class Week extends TeamRoster {
     readonly school: School,
     readonly number: number,
   ) {
-    super();
     this.dir = join(school.dir, `week-${number}`);
     this.rosterPath = join(school.sharesRoster ? school.dir : this.dir, 'roster.csv');
     mkdirSync(this.dir, { recursive: true });
@@ -75,6 +75,12 @@ export class Week extends TeamRoster {
 
   get out(): string {
     return `results/week-${this.number}`;
+  }
+
+  /** Returns a student and their teammates. */
+  getTeam(student: Student): Student[] {
+    const team = this.teams.get(student);
+    return team ? this.students.filter((one) => this.teams.get(one) === team) : [student];
   }
 
   /** Lists a team's uploads, except those that were replaced before anyone downloaded them. */
