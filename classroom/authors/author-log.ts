@@ -94,9 +94,7 @@ export class AuthorLog {
     if (!last || isUnmatched) return { ...place, ...provisional };
     // An answer about the work from before a move doesn't say which team the next upload is for.
     const hasMoved =
-      last.previous !== undefined &&
-      evidence.senders.length > 0 &&
-      !teams.areSame(teams.listAuthors(evidence), last.authors);
+      last.previous !== undefined && !teams.areSame(teams.listAuthors(evidence), last.authors);
     return { ...last, ...place, named: last.named ?? [], isDisputed: last.isDisputed || hasMoved };
   }
 
