@@ -29,6 +29,7 @@ export {
   formatSignature,
   handInFileName,
   maxSignatureLength,
+  parseSignature,
   rememberedSignatureLine,
 } from './intake/signature.ts';
 export * from './lazy.ts';

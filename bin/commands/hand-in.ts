@@ -107,7 +107,7 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
     now,
     courseVersion,
   });
-  const warning = await keepBetterArchive(path, scores);
+  const warning = await keepBetterArchive(path, scores, from);
   const note = [
     text,
     describeInputs(records, hashes),

@@ -11,6 +11,7 @@ import {
   allUploadsSubject,
   formatNumberedName,
   listOptions,
+  listSources,
   namesOtherWorker,
 } from './author-answers.ts';
 import { RosterTeams, type Student } from './roster-teams.ts';
@@ -52,27 +53,40 @@ export function askAboutAuthors(input: AuthorQuestionInput): Question[] {
     });
     const isReplaced = uploads.findLast(({ path }) => path === upload.path) !== upload;
     const isSuspect = namesOtherWorker(upload, uploads, teams);
+    const details = [
+      upload.key && isReplaced && ', which a newer upload has replaced',
+      upload.key && describeMove(upload, formatAuthors(upload.senders)),
+      carried && `, with ${formatList(carried)}`,
+    ];
     return [
-      `${escapeControlChars(label)}${upload.key && isReplaced ? ', which a newer upload has replaced' : ''}${carried ? `, with ${formatList(carried)}` : ''}:`,
+      `${escapeControlChars(label + details.filter(Boolean).join(''))}:`,
       ...options,
-      ...(isSuspect ? ['  It names someone who has other work, so authors=named skips it.'] : []),
+      ...(isSuspect
+        ? ['  It names someone who has other work, so check that the names are true.']
+        : []),
     ];
   });
-  const sources = new Set(disputed.flatMap((upload) => [...listOptions(upload, teams).keys()]));
+  const sources = new Set(disputed.flatMap((upload) => listSources(upload, uploads, teams)));
+  const quoted = [...new Set(disputed.map(({ name }) => `"${name}"`))];
   return [
     {
       about: 'authors',
       learners: [...new Set(disputed.flatMap((upload) => listAffected(upload, teams)))],
       exercises,
-      text: `Who are the authors of ${formatNameList([...new Set(disputed.map(({ name }) => `"${name}"`))])}? The evidence disagrees.`,
+      text: `Who are the authors of the upload${quoted.length > 1 ? 's' : ''} ${formatNameList(quoted)}? The evidence disagrees.`,
       remedy: [
-        'Run `class grade` again with one answer for each. They stay with the upload.',
+        'Run `class grade` again with one answer for each upload. The week remembers it.',
         ...lines,
         'You can also answer with any team, or with students, separated by commas.',
         `To answer for all at once, add --answer ${allUploadsSubject}=${[...sources].join(` or ${allUploadsSubject}=`)}.`,
       ].join('\n'),
     },
   ];
+}
+
+function describeMove({ team, previous }: Authorship, senders: string): string {
+  if (!senders || !previous?.team || previous.team === team) return '';
+  return `, which ${senders} sent before moving from "${previous.team}" to ${team ? `"${team}"` : 'no team'}`;
 }
 
 /** A name alone would be taken for the newest upload that has it. */

@@ -66,9 +66,8 @@ export function applyAuthorAnswers(
       "Answer with roster, saved or named. To choose a team or students, put the upload's name before the equals sign.",
     );
   for (const upload of source ? uploads.filter(({ isDisputed }) => isDisputed) : []) {
-    const authors = listOptions(upload, teams).get(source!);
-    if (authors && !(source === 'named' && namesOtherWorker(upload, uploads, teams)))
-      chosen.set(upload, authors);
+    if (listSources(upload, uploads, teams).includes(source!))
+      chosen.set(upload, listOptions(upload, teams).get(source!)!);
   }
   for (const [subject, answer] of answers.filter((one) => !isForAll(one))) {
     for (const upload of requireUploads(subject, uploads))
@@ -91,6 +90,17 @@ export function listOptions(
     ['roster', teams.listAuthors(upload)],
   ];
   return new Map(options.filter(([, authors]) => authors.length > 0));
+}
+
+/** Lists the answers for all uploads that would settle this one. */
+export function listSources(
+  upload: Authorship,
+  uploads: readonly Authorship[],
+  teams: RosterTeams,
+): AuthorSource[] {
+  return [...listOptions(upload, teams).keys()].filter(
+    (source) => source !== 'named' || !namesOtherWorker(upload, uploads, teams),
+  );
 }
 
 /** Names an upload among others of the same name, which are numbered as they arrived. */

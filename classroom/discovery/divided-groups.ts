@@ -2,10 +2,7 @@ import { groupBy } from '../../platform/index.ts';
 import { hasStarted } from '../intake/exercise-files/match-exercise-files.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
-/**
- * Lists the groups whose members submitted different work, which suggests tutorials rather than
- * teams.
- */
+/** Lists the teams that share several uploads with different work. */
 export function listDividedGroups(
   learners: readonly LearnerSubmissions[],
   exercises: readonly string[],
@@ -13,13 +10,17 @@ export function listDividedGroups(
   const groups = groupBy(learners, ({ person }) => person.group);
   groups.delete('');
   return [...groups].flatMap(([group, members]) => {
-    const owners = new Map(members.flatMap((one) => one.submissions.map((each) => [each, one])));
-    const hashesBySubmission = [...owners].map(([submission, { attempts }]) => {
-      const submissionAttempts = attempts.filter(({ path }) =>
-        submission.attempts.some((candidate) => candidate.path === path),
-      );
-      return listWorkHashes(submissionAttempts, exercises);
-    });
+    // A member who has moved may have an upload that isn't this team's.
+    const { attempts, submissions } = members[0]!;
+    const shared = attempts.filter(({ id }) =>
+      members.every((one) => one.attempts.some((its) => its.id === id)),
+    );
+    const hashesBySubmission = submissions.map((submission) =>
+      listWorkHashes(
+        shared.filter(({ path }) => submission.attempts.some((one) => one.path === path)),
+        exercises,
+      ),
+    );
     const containsAll = (hashes: readonly string[]) =>
       hashesBySubmission.flat().every((hash) => hashes.includes(hash));
     return hashesBySubmission.length === 0 || hashesBySubmission.some(containsAll) ? [] : [group];

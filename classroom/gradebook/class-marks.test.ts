@@ -104,7 +104,7 @@ describe('the question about authors', () => {
     expect(others).toEqual([]);
     expect(question).toMatchObject({ about: 'authors', learners: ['ada', 'ben', 'cy'] });
     expect(question!.remedy.split('\n').slice(1, 7)).toEqual([
-      'ada.zip, with 7 points in etcd/watch:',
+      'ada.zip, which ada sent before moving from "Red" to "Blue", with 7 points in etcd/watch:',
       expect.stringMatching(/--answer '?ada.zip=saved'? +ada and ben \(as before\)/),
       "  --answer 'ada.zip=Blue (team)'  ada and cy (as the roster says)",
       'Red (no files), with the extension "2d":',

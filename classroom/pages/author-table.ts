@@ -18,5 +18,5 @@ ${renderTable(['Upload', 'Authors', 'Decided by'], body)}`;
 
 function describeDecision({ decidedBy, isDisputed }: SharedUpload): string {
   if (isDisputed || !decidedBy) return 'not decided yet';
-  return decidedBy === 'answer' ? 'your answer' : 'the roster and the upload';
+  return decidedBy === 'answer' ? 'your answer' : 'who sent it, and any names on it';
 }

@@ -33,6 +33,12 @@ const choices = {
 const runAgain = 'No grades were changed. Run the command again with your answer.';
 const passOwnSubmissions = "A plain folder isn't copied, so pass this week's submissions again.";
 
+/** A reason to think that the roster now describes another week. */
+export interface RosterDoubt {
+  readonly text: string;
+  readonly isAboutTeams: boolean;
+}
+
 /**
  * Returns the inputs to grade with, and any doubt about the roster. If the download now seems to be
  * another week's, it throws a ClassInputError that asks the teacher, unless the request has the answer.
@@ -41,7 +47,7 @@ export async function resolveReusedFiles(
   graded: GradedInputs,
   request: RunRequest,
   catalog: readonly Exercise[],
-): Promise<{ readonly inputs: GradedInputs; readonly doubt?: string | undefined }> {
+): Promise<{ readonly inputs: GradedInputs; readonly doubt?: RosterDoubt | undefined }> {
   const inputs = { ...graded, setup: await applyAnswers(graded.setup, request) };
   if (request.preview || request.dryRun) return { inputs };
   // `class grade` asks about that first, and offers `assignment=saved` too.
@@ -49,17 +55,23 @@ export async function resolveReusedFiles(
   const doubt = await findRosterDoubt(inputs, request);
   const download = formatQuestion('download', await describeReusedDownload(inputs, request));
   if (download.length === 0) return { inputs, doubt };
-  const questions = [...formatQuestion('roster', doubt), ...download];
+  const questions = [...formatQuestion('roster', doubt?.text), ...download];
   throw new ClassInputError(questions.join('\n'), runAgain);
 }
 
 /** Returns the one question about the roster. `moves` says how its teams differ. */
 export function askAboutRoster(
-  doubt: string | undefined,
+  doubt: RosterDoubt | undefined,
   moves: readonly string[],
 ): ClassInputError {
   const teams = ["The roster's teams differ from this week's saved teams:", ...moves].join('\n  ');
-  const text = [doubt, moves.length > 0 && teams, 'Which roster applies to this week?']
+  // Teams' names recur, so a move within this week can look like another week's roster.
+  const isExplained = doubt?.isAboutTeams && moves.length > 0;
+  const text = [
+    !isExplained && doubt?.text,
+    moves.length > 0 && teams,
+    'Which roster applies to this week?',
+  ]
     .filter(Boolean)
     .join('\n');
   return new ClassInputError(formatQuestion('roster', text).join('\n'), runAgain);
@@ -190,7 +202,7 @@ function wouldReplaceAssignment(
 async function findRosterDoubt(
   inputs: GradedInputs,
   request: RunRequest,
-): Promise<string | undefined> {
+): Promise<RosterDoubt | undefined> {
   const { roster: saved, assignment } = inputs.setup;
   if (!saved || getAnswer(request, 'roster') || !isStillUsed(saved.path, request.roster)) return;
   const { path, bytes, change } = readSavedFile(saved, 'roster');
@@ -204,7 +216,10 @@ async function findRosterDoubt(
   const week = edits.find((edit) => edit.week)?.week;
   const hasMovedOn = edits.length > 0 && (saved.declined || assignment?.declined);
   if (!week && !hasMovedOn) return;
-  return `${describeOwner(path, week)} What changed: ${formatNameList(edits.map(({ text }) => text))}.`;
+  return {
+    text: `${describeOwner(path, week)} What changed: ${formatNameList(edits.map(({ text }) => text))}.`,
+    isAboutTeams: edits.every(({ field }) => field === 'group'),
+  };
 }
 
 async function describeReusedDownload(

@@ -52,3 +52,15 @@ it("keeps a file that it can't read, without overwriting an earlier copy", async
   expect(await keepBetterArchive(join(root, 'a.zip'), [])).toContain("Couldn't compare");
   expect(readFileSync(join(root, 'a-previous-2.zip'), 'utf8')).toBe('damaged');
 });
+
+it.each([
+  ['Ben Brandt', ['a-previous-1.zip', 'a.zip']],
+  ['Ada Abel', ['a.zip']],
+])("keeps Ada's worse archive unless the new one is hers too: %s", async (from, files) => {
+  const root = createTempDir();
+  const path = join(root, 'a.zip');
+  const note = `From: Ada Abel\n${formatScores([graded(1, 5)])}\n`;
+  await writeZip(path, { root, files: [], notes: { 'hand-in.txt': note }, now: new Date() });
+  await keepBetterArchive(path, [graded(5, 5)], from);
+  expect(readdirSync(root).sort()).toEqual(files);
+});

@@ -1,22 +1,36 @@
 import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fromBufferPromise } from 'yauzl';
-import { type HandInScore, handInFileName, parseRecordedScores } from '../../classroom/index.ts';
+import {
+  type HandInScore,
+  handInFileName,
+  parseRecordedScores,
+  parseSignature,
+} from '../../classroom/index.ts';
 import { t } from '../../text/messages.ts';
 import { withDiskErrors } from '../disk/disk-errors.ts';
 import { formatEarnedPoints } from '../plan/assignment-status.ts';
 
 /**
  * Copies the archive at `path` to a new name, unless one with these scores is at least as good in
- * every exercise. Returns a warning if it did. Refusing to continue would break scripts, and could
- * leave a student without an archive at the deadline.
+ * every exercise and has the same name on it. Returns a warning if it did. Refusing to continue would
+ * break scripts, and could leave a student without an archive at the deadline.
  */
 export async function keepBetterArchive(
   path: string,
   scores: readonly HandInScore[],
+  from: string = '',
 ): Promise<string | null> {
   if (!existsSync(path)) return null;
-  const before = parseRecordedScores(await readNote(path).catch(() => ''));
+  const note = await readNote(path).catch(() => '');
+  const name = parseSignature(Buffer.from(note));
+  // In a shared folder, every student's archive has the same file name.
+  if (name && from && name !== from)
+    return t('The previous archive was from "{name}", so it was kept as {path}', {
+      name,
+      path: keepCopy(path),
+    });
+  const before = parseRecordedScores(note);
   if (before.size === 0)
     return t(
       "Couldn't compare the new archive with the file that it replaced, which is now {path}",

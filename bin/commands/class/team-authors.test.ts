@@ -75,7 +75,10 @@ describe('the question about authors', () => {
   it("doesn't let authors=named share work with a student whose name was forged", async () => {
     const week = await play('upload ada 2 signed ada, cy; upload cy 10; grade; expect 2 ? ? 10 0');
     const { code, out } = await week.answer('authors=named');
-    expect([code, out]).toEqual([1, expect.stringContaining('authors=named skips it')]);
+    expect([code, out]).toEqual([
+      1,
+      expect.stringContaining('It names someone who has other work'),
+    ]);
     await week.play('expect 2 ? ? 10 0; grade ada.zip=Red; expect 2 2 10 10 0');
   });
 
@@ -141,7 +144,7 @@ describe('a corrected id', () => {
 it('shows the authors on the class page, and in both forms of feedback', async () => {
   const week = await play('upload ada 4; upload cy 7; upload eve 1; grade; grade cy.zip=cy,eve');
   const page = week.read('index.html').replace(/<[^>]+>/g, '|');
-  expect(page).toMatch(/ada.zip\|+Ada Abel, Ben Brandt\|+the roster and the upload/);
+  expect(page).toMatch(/ada.zip\|+Ada Abel, Ben Brandt\|+who sent it, and any names on it/);
   expect(page).toMatch(/cy.zip\|+Cy Cole, Eve Ernst\|+your answer/);
   for (const form of ['md', 'html']) {
     expect(week.read(`feedback/ben.${form}`)).toContain('This work is by Ada Abel and Ben Brandt.');
