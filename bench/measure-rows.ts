@@ -7,6 +7,7 @@ import { type Exercise, readCatalog } from '../exercises/catalog.ts';
 import { courseRoot, openGrader } from '../grader/index.ts';
 import { benchIncrementalChanges } from './change-rows.ts';
 import { benchCluster } from './cluster-rows.ts';
+import { benchConnections } from './connection-rows.ts';
 import { benchFlood } from './flood-rows.ts';
 import { benchClassGrading, benchColdGrading, benchWorkspaceGrading } from './grading-rows.ts';
 import { benchImages } from './image-rows.ts';
@@ -45,6 +46,7 @@ const benchmarks: Record<RowGroup, Benchmark> = {
   list: () => benchList(installed.program, folder, catalog),
   terminal: () => benchTerminal(installed.program, folder, exercise, idle),
   cluster: benchCluster,
+  connections: benchConnections,
   images: () => benchImages(installed.program, folder),
   flood: benchFlood,
   install: () => benchInstall(installed),

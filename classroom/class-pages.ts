@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createPrivateFolder } from './common/private-files.ts';
 import type { OpenedClass } from './opened-class.ts';
 import { type PageSources, readPageSources } from './page-sources.ts';
 import { assignFileNames } from './pages/file-names.ts';
@@ -71,6 +72,7 @@ export class ClassPages {
     // If the pages are current, only missing ones are written, so the revision stays true.
     const isCurrent = onDisk?.revision === current.revision;
     if (!isCurrent) {
+      createPrivateFolder(course.out);
       rmSync(this.#path(revisionFile), { force: true });
       await this.#removeFormerFeedback(current);
     }

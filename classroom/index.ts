@@ -10,6 +10,7 @@ export type { CourseClass } from './class.ts';
 export type { ClassRun } from './class-run.ts';
 export { ClassInputError, NoClassError } from './common/class-input-error.ts';
 export { fillOutOption, formatOutOption } from './common/out-option.ts';
+export { preparePrivateFile } from './common/private-files.ts';
 export { readInputBytes } from './common/read-input-bytes.ts';
 export { archiveFormats, type ExportFormat, exportFormats } from './export/formats.ts';
 export type { GradeChange } from './gradebook/changes.ts';

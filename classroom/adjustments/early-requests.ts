@@ -1,7 +1,7 @@
 // Students ask for extensions before a week is graded, when it has neither a roster nor a deadline.
 // Such requests wait in the week's folder, as they were typed, until `class grade` applies them.
 
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as v from 'valibot';
 import { writeAtomically } from '../../platform/atomic-write.ts';
@@ -14,6 +14,7 @@ import { RosterTeams } from '../authors/roster-teams.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { fileExists } from '../common/file-errors.ts';
 import { normalizeId } from '../common/normalize.ts';
+import { createPrivateFolder } from '../common/private-files.ts';
 import { shortenPath } from '../common/shorten-path.ts';
 import { canOpenFolder } from '../intake/entry.ts';
 import {
@@ -83,7 +84,7 @@ export async function saveEarlyRequest(
     const members = request.extension === null ? undefined : await listMembersNow(out, request);
     requests.push({ ...request, members, atMs: Date.now(), author: getAuthorName() });
   }
-  mkdirSync(out, { recursive: true });
+  createPrivateFolder(out);
   writeAtomically(getPath(out), `${JSON.stringify({ format, requests }, null, 2)}\n`);
   return requests.map((one) => describe(one));
 }

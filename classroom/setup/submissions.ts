@@ -2,6 +2,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { fileExists, tolerate } from '../common/file-errors.ts';
+import { createPrivateFolder } from '../common/private-files.ts';
 import { toReadError } from '../common/read-input-bytes.ts';
 import { isArchive } from '../intake/readers/archive-entries.ts';
 import type { ClassSetup } from '../store/class-setup.ts';
@@ -40,7 +41,9 @@ export async function openDownload(
     throw toReadError(archive, error);
   });
   const isUnpacked = fileExists(downloadFolder(out, hash));
-  const folder = downloadFolder(isUnpacked ? out : getUnpackRoot(), hash);
+  const root = isUnpacked ? out : getUnpackRoot();
+  if (!isUnpacked) createPrivateFolder(root);
+  const folder = downloadFolder(root, hash);
   if (!isUnpacked) saveWallTimes(folder, await unpack(archive, folder, print));
   await recordDownload(archive, folder);
   return { dir: findSubmissionsRoot(folder, archive), download: { path: archive, hash } };

@@ -1,7 +1,8 @@
-import { mkdirSync, renameSync, rmSync } from 'node:fs';
+import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
+import { createPrivateFolder } from '../common/private-files.ts';
 import { ClassData } from './class-data.ts';
 import type { ClassStore } from './class-store.ts';
 import type { Database } from './database.ts';
@@ -27,7 +28,7 @@ export function getClassDbPath(out: string): string {
 
 /** Opens or creates the store in a class's output folder. Throws ClassInputError. */
 export function openFileStore(out: string, now: () => number = Date.now): FileStore {
-  mkdirSync(out, { recursive: true });
+  createPrivateFolder(out);
   const path = getClassDbPath(out);
   if (hasStaleLog(path)) renameSync(`${path}-wal`, `${path}-wal.stale`);
   return explainErrors(path, () => openFile(path, path, now));

@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
@@ -7,6 +6,7 @@ import { courseVersion } from '../../grader/index.ts';
 import { writeAtomically } from '../../platform/atomic-write.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { fileExists } from '../common/file-errors.ts';
+import { createPrivateFolder } from '../common/private-files.ts';
 import type { ClassStore } from './class-store.ts';
 import {
   archiveClassFile,
@@ -62,7 +62,7 @@ export async function openStore(out: string, options: StoreOptions = {}): Promis
   return openWithConnection(database, async () => {
     if (location) await requireClass(database, out, location);
     const id = location?.class ?? (await createClass(database, out, options.title ?? 'Class'));
-    await writeLocation(out, { format, database: database.address, class: id });
+    writeLocation(out, { format, database: database.address, class: id });
     if (!location)
       options.log?.(`The class is stored as "${id}" in the database ${database.address}.`);
     // Archive the file last, so that the class is still in it if the process exits earlier.
@@ -200,7 +200,7 @@ function parseLocation(text: string): ClassLocation | null {
   return success ? output : null;
 }
 
-async function writeLocation(out: string, location: ClassLocation): Promise<void> {
-  await mkdir(out, { recursive: true });
+function writeLocation(out: string, location: ClassLocation): void {
+  createPrivateFolder(out);
   writeAtomically(getLocationPath(out), `${JSON.stringify(location, null, 2)}\n`);
 }

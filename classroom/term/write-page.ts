@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { ClassInputError } from '../common/class-input-error.ts';
+import { preparePrivateFile } from '../common/private-files.ts';
 import { assignFileNames } from '../pages/file-names.ts';
 import { hasClass } from '../store/open-store.ts';
 import type { AtRiskLearner } from './at-risk.ts';
@@ -26,6 +27,6 @@ export function writeTermPage(term: Term, atRisk: readonly AtRiskLearner[], out:
   };
   const path = join(out, 'index.html');
   mkdirSync(out, { recursive: true });
-  writeFileSync(path, renderTermPage({ term, atRisk, linkTo }));
+  writeFileSync(path, renderTermPage({ term, atRisk, linkTo }), { mode: preparePrivateFile(path) });
   return path;
 }

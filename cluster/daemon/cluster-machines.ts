@@ -252,18 +252,15 @@ export class ClusterMachines {
     if (!this.#isClosed) this.#curlrc.update([...this.reachable, ...this.#ingressEndpoints]);
   }
 
-  /**
-   * Services are open to every user of the host. A Pod's IP is normally reachable only from inside
-   * the cluster, so only the cluster's owner may connect to it.
-   */
+  /** Whatever a Pod serves may trust its clients, so only the cluster's owner may connect. */
   async #dialFromHost({ address, port }: Target, caller: Socket): Promise<Duplex> {
+    if (!(await isFromCurrentUser(caller)))
+      throw new Error(`another user connected to ${address}:${port}`);
     const hostPortTarget = findHostPort(this.#network.pods, { address, port });
     if (hostPortTarget) return this.#network.connectToPod(hostPortTarget, undefined, hostClient);
-    const isPod = this.#network.pods.some((pod) => pod.address === address);
-    if (!isPod) return this.dialService(address, port, hostClient);
-    if (await isFromCurrentUser(caller))
-      return this.#network.dialPod(address, port, undefined, hostClient);
-    throw new Error(`another user connected to ${address}:${port}`);
+    return this.#network.pods.some((pod) => pod.address === address)
+      ? this.#network.dialPod(address, port, undefined, hostClient)
+      : this.dialService(address, port, hostClient);
   }
 }
 

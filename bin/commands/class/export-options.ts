@@ -6,6 +6,7 @@ import {
   type ExportFormat,
   exportFormats,
   isXlsx,
+  preparePrivateFile,
   readInputBytes,
 } from '../../../classroom/index.ts';
 import { writeAtomically } from '../../../platform/atomic-write.ts';
@@ -139,7 +140,9 @@ export function writeOutput({ to, into }: OutputOptions, data: string | Uint8Arr
   try {
     const exists = statSync(to, { throwIfNoEntry: false })?.isFile();
     const overwritesInput = exists && into !== undefined && realpathSync(to) === realpathSync(into);
-    (overwritesInput ? writeAtomically : writeFileSync)(to, data);
+    const mode = preparePrivateFile(to);
+    if (overwritesInput) writeAtomically(to, data);
+    else writeFileSync(to, data, { mode });
   } catch (error) {
     const { code, syscall } = error as NodeJS.ErrnoException;
     if (syscall === 'write' || code === 'ENOSPC') throw Object.assign(error as Error, { path: to });

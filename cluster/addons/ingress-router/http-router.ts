@@ -7,7 +7,7 @@ import {
   STATUS_CODES,
 } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
-import type { AddressInfo } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { TlsOptions } from 'node:tls';
@@ -20,6 +20,7 @@ import type {
 import { DroppedError } from '../../runtime/network/dropped-error.ts';
 import { joinStreams } from '../../runtime/network/join-streams.ts';
 import { NoPodError } from '../../runtime/network/no-pod-error.ts';
+import { isFromCurrentUser } from '../../servers/services/is-from-current-user.ts';
 import { forwardRequest } from './forward-request.ts';
 import { getForwardedHeaders, parseRequestTarget, toHeaderPairs } from './parse-request.ts';
 
@@ -49,6 +50,8 @@ export class HttpRouter {
   readonly #options: HttpRouterOptions;
   readonly #server: Server;
   readonly #upgradedClients = new Set<Duplex>();
+  /** Each connection is checked once, however many requests it carries. */
+  readonly #isAdmitted = new WeakMap<Socket, Promise<boolean>>();
 
   constructor(options: HttpRouterOptions) {
     this.#options = options;
@@ -107,6 +110,13 @@ export class HttpRouter {
   }
 
   async #connect(request: IncomingMessage): Promise<BackendConnection | RouteError> {
+    const { socket } = request;
+    if (!this.#isAdmitted.has(socket)) this.#isAdmitted.set(socket, isFromCurrentUser(socket));
+    if (!(await this.#isAdmitted.get(socket)))
+      return {
+        status: 403,
+        message: 'Only the user who started this cluster can reach its Ingresses.',
+      };
     let backend: RouteResult;
     try {
       backend = await this.#options.route(parseRequestTarget(request));

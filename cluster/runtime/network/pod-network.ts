@@ -88,7 +88,7 @@ export class PodNetwork {
   }
 
   /**
-   * Connects to a port of the Pod with this IP, using `caller` as the source address.
+   * Connects to a port of the Pod with this IP, using `caller` or its node as the source address.
    * NetworkPolicies apply only if `client` is set.
    */
   async dialPod(address: string, port: number, caller?: string, client?: Peer): Promise<Duplex> {
@@ -100,7 +100,8 @@ export class PodNetwork {
   /** Like `dialPod`, for a Pod that has already been looked up. */
   async connectToPod({ pod, port }: PodPort, caller?: string, client?: Peer): Promise<Duplex> {
     await this.#firewall.admit(client, toPolicyDestination({ address: pod.address, port }, pod));
-    return pod.dial(port, caller);
+    // Servers trust 127.0.0.1 as their own Pod, as PostgreSQL's image does without a password.
+    return pod.dial(port, caller ?? pod.node);
   }
 
   /** Handles an outgoing connection from a Pod by joining it to its destination. */
