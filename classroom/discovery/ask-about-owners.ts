@@ -1,5 +1,6 @@
 import { quoteShellArg } from '../../platform/index.ts';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
+import { areRosterTeammates } from '../assignment/roster-teams.ts';
 import { formatTeam } from '../assignment/team-names.ts';
 import { formatNameList } from '../common/format-name-list.ts';
 import type { Question } from '../store/questions.ts';
@@ -60,7 +61,9 @@ function askAboutUpload(
   });
   if (affected.length === 0) return [];
   const { id, group } = owner.person;
-  const sharesWork = ({ attempts }: LearnerSubmissions): boolean =>
+  // A sender who has moved has other teammates now than for their last upload.
+  const sharesWork = ({ person, attempts }: LearnerSubmissions): boolean =>
+    areRosterTeammates(person, owner.person) ||
     attempts.some((one) => one.id === owner.attempts.at(-1)!.id);
   const team = namedTeams.has(group) ? formatTeam(group) : undefined;
   return [

@@ -98,7 +98,8 @@ export class Teacher {
   /** Runs `class grade` and answers what it asks, or sometimes leaves that for later. */
   async grade(args: readonly string[], rosterAnswer = 'current', mayWait = true): Promise<void> {
     let output = await this.#runGrade(args, rosterAnswer);
-    for (let round = 0; output.code !== 0; round++) {
+    // A dropout's entry gets a row of its own, which is reported without failing the command.
+    for (let round = 0; output.code !== 0 || output.text.includes('=ignore'); round++) {
       expect(round, "the rounds of answers that haven't cleared the holds").toBeLessThan(maxRounds);
       if (mayWait && this.pick([true, false, false, false, false])) return;
       output = await this.#runGrade(await answerQuestions(this, output.text), rosterAnswer);
