@@ -99,7 +99,7 @@ export class Teacher {
   async grade(args: readonly string[], rosterAnswer = 'current', mayWait = true): Promise<void> {
     let output = await this.#runGrade(args, rosterAnswer);
     // A dropout's entry gets a row of its own, which is reported without failing the command.
-    for (let round = 0; output.code !== 0 || output.text.includes('=ignore'); round++) {
+    for (let round = 0; output.code !== 0 || output.text.includes('To skip one'); round++) {
       expect(round, "the rounds of answers that haven't cleared the holds").toBeLessThan(maxRounds);
       if (mayWait && this.pick([true, false, false, false, false])) return;
       output = await this.#runGrade(await answerQuestions(this, output.text), rosterAnswer);
