@@ -15,6 +15,7 @@ import type { NameServer } from '../runtime/network/name-server.ts';
 import type { NetworkService } from '../runtime/network/network-types.ts';
 import { NoPodError } from '../runtime/network/no-pod-error.ts';
 import { type DialService, PodNetwork } from '../runtime/network/pod-network.ts';
+import { DiskMonitor } from '../runtime/pod/disk-monitor.ts';
 import type { PeerPort } from '../runtime/shim/messages.ts';
 import { Curlrc } from '../servers/services/curlrc.ts';
 import { isFromCurrentUser } from '../servers/services/is-from-current-user.ts';
@@ -97,6 +98,7 @@ export class ClusterMachines {
       void this.#syncListeners();
       this.policies.refresh();
     };
+    const diskMonitor = new DiskMonitor([folder, disk]);
     for (const [index, node] of nodes.entries()) {
       const logFolder = logs(node);
       this.logs.set(node, logFolder);
@@ -105,6 +107,7 @@ export class ClusterMachines {
         address: nodeAddresses[index]!,
         folder,
         disk,
+        diskMonitor,
         images,
         network: this.#network,
         logs: logFolder,

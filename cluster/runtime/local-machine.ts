@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { Duplex, Readable } from 'node:stream';
-import type { MachineCommand, MachineEvent } from '#kubernetes-logic';
+import { type MachineCommand, type MachineEvent, mountFailurePrefix } from '#kubernetes-logic';
 import { builtFile } from '../../grader/hosting.ts';
 import { removeTree } from '../../platform/index.ts';
 import type {
@@ -20,6 +20,8 @@ import type { Machine, TerminalProcess, Usage } from './machine.ts';
 import type { PodNetwork } from './network/pod-network.ts';
 import { toNetworkPod } from './network/to-network-pod.ts';
 import type { ContainerRun } from './pod/container-run.ts';
+import { DiskMonitor } from './pod/disk-monitor.ts';
+import { enforceFileLimit } from './pod/file-limits.ts';
 import { LocalPod } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';
 import { enforceMemoryLimits, updateMemoryLimit } from './pod/memory-limits.ts';
@@ -48,6 +50,8 @@ export interface MachineOptions {
    * Without it, they expose nothing of the host.
    */
   readonly disk?: string;
+  /** Watches the disks that hold `folder` and `disk`. Shared by all machines. */
+  readonly diskMonitor?: DiskMonitor;
   /** The loaded images, shared by all machines. Only isolated Pods can run them. */
   readonly images?: ClusterImages | undefined;
   /** The approximate size limit for all logs combined. */
@@ -64,8 +68,9 @@ export function openMachine(options: MachineOptions): Machine {
 }
 
 const maxLogFileBytes = 5_000_000;
-/** How often containers are checked against their memory limits. */
+/** How often the memory of containers, and of their files, is checked against its limits. */
 const memoryCheckIntervalMs = 500;
+const diskPressureMessage = `${mountFailurePrefix}: The node had condition: [DiskPressure]. A Pod with this container was evicted for filling the disk. Delete that Pod's volume or its files, or free up space on this computer.`;
 
 class LocalMachine implements Machine {
   onEvents = (): void => {};
@@ -75,16 +80,17 @@ class LocalMachine implements Machine {
   readonly #network: PodNetwork;
   readonly #logs: LogFolder;
   readonly #disk: Disk | undefined;
+  readonly #diskMonitor: DiskMonitor;
   readonly #images: ClusterImages | undefined;
   readonly #logBytes: number;
   readonly #program = builtFile('pod.cjs');
   readonly #pods = new Map<string, LocalPod>();
   /** Sandboxes that failed to start, by Pod UID. */
   readonly #failedSandboxes = new Map<string, CommandOf<'run-sandbox'>>();
-  readonly #memoryTimer = setInterval(
-    () => enforceMemoryLimits([...this.#pods.values()]),
-    memoryCheckIntervalMs,
-  ).unref();
+  readonly #memoryTimer = setInterval(() => {
+    enforceMemoryLimits([...this.#pods.values()]);
+    for (const pod of this.#pods.values()) enforceFileLimit(pod);
+  }, memoryCheckIntervalMs).unref();
   #events: MachineEvent[] = [];
 
   constructor(options: MachineOptions) {
@@ -106,6 +112,7 @@ class LocalMachine implements Machine {
     this.#logs = options.logs ?? new LogFolder(join(this.#folder, 'logs'));
     this.#disk =
       options.disk === undefined ? undefined : { folder: options.disk, logs: this.#logs.path };
+    this.#diskMonitor = options.diskMonitor ?? new DiskMonitor([folder, options.disk ?? folder]);
   }
 
   execute(commands: readonly MachineCommand[]): void {
@@ -183,6 +190,8 @@ class LocalMachine implements Machine {
       pod,
       ip,
       config,
+      home,
+      isolated: this.#isolated,
       program: this.#program,
       environment: this.#isolated
         ? createIsolatedEnvironment(hostname, { disk, images })
@@ -200,7 +209,14 @@ class LocalMachine implements Machine {
         if (next.process.isAlive)
           this.#network.join(toNetworkPod(next, this.#isolated, this.#address));
       },
-      emit: (event) => this.#emit(event),
+      emit: (event) => {
+        // A fast writer may run out of space and fail between two checks.
+        if (event.type === 'ended' && event.exitCode !== 0 && next.process.isAlive) {
+          enforceFileLimit(next);
+          this.#diskMonitor.check();
+        }
+        this.#emit(event);
+      },
     });
     if (previous) {
       next.adoptRuns(previous);
@@ -215,16 +231,30 @@ class LocalMachine implements Machine {
     if (failed) this.#runSandbox(failed);
     this.#failedSandboxes.delete(command.pod.uid);
     const previous = this.#pods.get(command.pod.uid);
+    const volumes = this.#listWritableVolumes(command);
+    if (previous?.isEvicted) throw new Error('the Pod was evicted');
+    if (volumes.length > 0 && this.#diskMonitor.mustWait(command.container))
+      throw new Error(diskPressureMessage);
     // Something inside the Pod killed its sandbox, so start a new one for the container.
     if (previous && !previous.process.isAlive)
       this.#runSandbox({ ...command, ip: previous.ip, ...previous.config });
     const pod = this.#pods.get(command.pod.uid);
     if (pod) {
+      this.#diskMonitor.watch(pod, volumes);
       pod.start(command);
       this.#network.join(toNetworkPod(pod, this.#isolated, this.#address));
       return;
     }
     this.#emitStartError(command.id, `the Pod's sandbox ${command.sandbox} isn't running`);
+  }
+
+  /** Returns the directories on the nodes' disk that a container can write to. */
+  #listWritableVolumes({ shared, readOnly = [] }: CommandOf<'start-container'>): string[] {
+    const disk = this.#disk;
+    if (!disk) return [];
+    return Object.entries(shared)
+      .filter(([mountPath, source]) => source.startsWith('/') && !readOnly.includes(mountPath))
+      .map(([, source]) => resolve(disk.folder, `.${source}`));
   }
 
   #refreshFiles({ id, files, folders }: CommandOf<'refresh-files'>): void {
@@ -254,7 +284,7 @@ class LocalMachine implements Machine {
     this.#network.leave(uid);
     await pod.stop();
     pod.removeLogs();
-    removeTree(join(this.#folder, 'pods', uid));
+    removeTree(pod.home);
   }
 
   async #probe({ probeId, container, probe, ports }: CommandOf<'probe'>): Promise<void> {

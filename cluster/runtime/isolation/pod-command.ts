@@ -27,6 +27,28 @@ const capabilities = [
   'NET_BIND_SERVICE',
 ];
 
+/** The shim's directory for containers' files and `emptyDir` volumes, which is in memory. */
+export const isolatedHome = '/pod';
+/** A Pod is evicted if that directory holds more than this. */
+export const maxPodFilesMiB = 512;
+
+/**
+ * The size of each tmpfs that a Pod can write to, which would otherwise be half of the host's
+ * memory. `/dev` includes `/dev/shm`, which has the same size in a real container.
+ */
+const tmpfsMiB = { [isolatedHome]: maxPodFilesMiB + 16, '/dev': 64, '/tmp': 64 };
+/** Even an empty file takes about a kilobyte of memory. */
+const filesPerMiB = 400;
+
+/** Sets those sizes, then runs its arguments. Bubblewrap's `--size` doesn't apply to `/dev`. */
+const limitTmpfsScript = [
+  ...Object.entries(tmpfsMiB).map(
+    ([path, size]) =>
+      `mount -n -t tmpfs -o remount,nosuid,nodev,size=${size}m,nr_inodes=${size * filesPerMiB} tmpfs ${path} 2>/dev/null`,
+  ),
+  'exec "$@"',
+].join('\n');
+
 /** The host directories that a Pod uses. */
 export interface PodStorage {
   readonly disk?: Disk | undefined;
@@ -60,11 +82,12 @@ export function buildIsolatedShimCommand(
   // A Node.js build with its own libraries locates them relative to its real path.
   const nodeFiles = libraries.length > 0 ? [realNode, ...libraries] : [];
   const layout: PodLayout = {
-    home: '/pod',
+    home: isolatedHome,
     system: { bound: [...bound, ...nodeFiles], links, supplied: builtInPaths.folder },
     ...(disk && { disk: diskMountPath }),
   };
-  const command = buildNodeCommand(node, program, 'keep', layout);
+  const shim = buildNodeCommand(node, program, 'keep', layout);
+  const command = ['/bin/sh', '-c', limitTmpfsScript, 'sh', ...shim];
   const extra = [
     '--setenv',
     'NODE_CHANNEL_FD',
@@ -137,7 +160,7 @@ export function wrapInBubblewrap(
     '--tmpfs',
     '/tmp',
     '--tmpfs',
-    '/pod',
+    isolatedHome,
     '--dir',
     builtInPaths.folder,
     ...extra,

@@ -1,15 +1,19 @@
+import { statfsSync } from 'node:fs';
 import type { Container } from 'course/kit';
 import type {
   ContainerFiles,
+  Eviction,
   MachineCommand,
   MachineEvent,
   PodIdentity,
   PodSandboxConfig,
 } from '#kubernetes-logic';
 import { rootImageMessage, wouldRunAsRoot } from '#kubernetes-logic';
+import { removeTree } from '../../../platform/index.ts';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
 import type { ClusterImages } from '../image-store/cluster-images.ts';
 import { explainMissingImage, findImage } from '../images/find-image.ts';
+import { isolatedHome } from '../isolation/pod-command.ts';
 import type { PodEnvironment } from '../isolation/pod-environment.ts';
 import type { LogFolder } from '../log/log-folder.ts';
 import { LogWriter } from '../log/log-writer.ts';
@@ -17,6 +21,7 @@ import type { ContainerImage } from './container-image.ts';
 import { ContainerRun } from './container-run.ts';
 import { createLoadedImage } from './loaded-image.ts';
 import { PodProcess, type PodProcessOptions } from './pod-process.ts';
+import { createTreeReader, readOr } from './process-usage.ts';
 import { createSuppliedImage } from './supplied-image.ts';
 
 type StartContainerCommand = Extract<MachineCommand, { type: 'start-container' }>;
@@ -28,6 +33,9 @@ export interface PodOptions {
   readonly ip: string;
   readonly config: PodSandboxConfig;
   readonly environment: PodEnvironment;
+  readonly isolated: boolean;
+  /** The host directory for those of the Pod's own files that are on disk. */
+  readonly home: string;
   /** Absent if the Pod can run only supplied images. */
   readonly images?: ClusterImages | undefined;
   /** The path of the bundled program that runs inside Pods. */
@@ -51,6 +59,9 @@ export class LocalPod {
   readonly #options: PodOptions;
   /** The most recent run that mounts a shared volume. */
   #lastSharingRun: ContainerRun | undefined;
+  /** Where the host sees an isolated Pod's tmpfs, once its shim is ready. */
+  #tmpfsPath: string | undefined;
+  #isEvicted = false;
   /** The shim process, which holds the sandbox. */
   readonly process: PodProcess;
 
@@ -63,6 +74,15 @@ export class LocalPod {
       onConnection,
       onDatagrams,
     });
+    if (options.isolated) this.process.ready.then(() => this.#findTmpfs()).catch(() => {});
+  }
+
+  get home(): string {
+    return this.#options.home;
+  }
+
+  get isEvicted(): boolean {
+    return this.#isEvicted;
   }
 
   get identity(): PodIdentity {
@@ -148,9 +168,36 @@ export class LocalPod {
     return this.process.stop();
   }
 
+  /** Returns the size of the files that the Pod keeps in memory, without waking its shim. */
+  measureMemoryFiles(): number {
+    const path = this.#tmpfsPath;
+    const stats = path && this.process.isAlive && readOr(() => statfsSync(path), undefined);
+    return stats ? (stats.blocks - stats.bfree) * stats.bsize : 0;
+  }
+
+  /** Kills the Pod for good and deletes its own files. Its logs and the nodes' disk are kept. */
+  async evict(cause: Omit<Eviction, 'at'>): Promise<void> {
+    if (this.#isEvicted) return;
+    this.#isEvicted = true;
+    const eviction = { ...cause, at: clusterNow() };
+    this.#options.emit({ type: 'evicted', uid: this.identity.uid, eviction });
+    await this.stop();
+    try {
+      removeTree(this.home);
+    } catch {
+      // Without isolation, a stray process may still be writing. Deleting the Pod tries again.
+    }
+  }
+
   /** Removes the logs of a stopped Pod. */
   removeLogs(): void {
     for (const { log } of this.runs) log.remove();
+  }
+
+  #findTmpfs(): void {
+    // Bubblewrap has one process outside the sandbox, and one inside that starts the shim.
+    const [, , shim] = createTreeReader()(this.process.pid!);
+    this.#tmpfsPath = shim && `/proc/${shim.pid}/root${isolatedHome}`;
   }
 
   #createRun(

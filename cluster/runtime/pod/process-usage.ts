@@ -69,8 +69,22 @@ function readUsage(pid: number): ProcessUsage[] {
   }, []);
 }
 
-/** The process may have exited since it was listed. */
-function readOr<T>(read: () => T, fallback: T): T {
+/**
+ * Returns how much these processes and their exited children have written, to files or anywhere
+ * else. Infinity if the host doesn't say.
+ */
+export function readWrittenBytes(pids: readonly number[]): number {
+  const counts = pids.flatMap((pid) =>
+    readOr(
+      () => [Number(/^wchar: (\d+)/m.exec(readFileSync(`/proc/${pid}/io`, 'latin1'))![1])],
+      [],
+    ),
+  );
+  return counts.length > 0 ? counts.reduce((sum, count) => sum + count) : Infinity;
+}
+
+/** A process may have exited, or a file been deleted, since it was listed. */
+export function readOr<T>(read: () => T, fallback: T): T {
   try {
     return read();
   } catch {

@@ -8,7 +8,7 @@ import type {
   Stored,
 } from 'course/kit';
 import type { PodEvent } from './kubelet-event.ts';
-import type { ContainerFiles, LoadedImageInfo, SharedFolders } from './machine.ts';
+import type { ContainerFiles, Eviction, LoadedImageInfo, SharedFolders } from './machine.ts';
 
 /**
  * The `specHash` of a container whose resize requires a restart. It matches no spec, so
@@ -31,6 +31,8 @@ export interface DetailedPodStatus extends RuntimePodStatus {
     readonly message?: string;
     readonly imageID?: string;
   })[];
+  /** Set once the Pod has been evicted. */
+  readonly eviction?: Eviction;
 }
 
 /**

@@ -194,6 +194,7 @@ export const podEvents = {
   ],
   probeWarning: (type: ProbeType, detail: string): PodEvent =>
     warning('ProbeWarning', `${capitalize(type)} probe warning: ${detail}`),
+  evicted: (message: string): PodEvent => warning('Evicted', message),
   imageUser: (notice: string): PodEvent => normal('ImageUser', notice),
   missingPullSecrets: (names: readonly string[]): PodEvent =>
     warning(

@@ -144,6 +144,14 @@ export type MachineCommand =
       readonly ports: Container['ports'];
     };
 
+/** Why and when a machine stopped a Pod for good. */
+export interface Eviction {
+  readonly message: string;
+  readonly at: number;
+  /** True if the node ran low on a resource, and false if the Pod exceeded a limit. */
+  readonly isNodePressure: boolean;
+}
+
 /**
  * An event from a machine to its kubelet. Times are in milliseconds since
  * 1970. Starting a container results in `started` and then `ended`, only `ended` (including when
@@ -178,6 +186,8 @@ export type MachineEvent =
       readonly at: number;
       readonly message: string;
     }
+  /** Comes before the `ended` events of the Pod's containers. */
+  | { readonly type: 'evicted'; readonly uid: string; readonly eviction: Eviction }
   | {
       readonly type: 'probe-result';
       readonly probeId: string;

@@ -246,3 +246,24 @@ it("fails a Pod with restartPolicy Never if its image is changed to one that can
   node.advance(10);
   expect(node.pod.status?.phase).toBe('Failed');
 });
+
+it('fails an evicted Pod for good, even after the kubelet restarts', () => {
+  const node = new TestNode({}, { restartPolicy: 'Always' });
+  node.advance(3);
+  const { uid } = node.pod.metadata;
+  const { id } = node.runtime.podStatus(uid).containers[0]!;
+  const at = node.cluster.clock.now();
+  const message = 'The node was low on resource: ephemeral-storage. ';
+  node.runtime.handleEvents([
+    { type: 'evicted', uid, eviction: { message, at, isNodePressure: true } },
+    { type: 'ended', id, at, exitCode: 137, reason: 'Error' },
+  ]);
+  expect(node.runtime.takeEvents(uid)).toEqual([{ type: 'Warning', reason: 'Evicted', message }]);
+  node.restart();
+  node.advance(30);
+  expect(node.pod.status).toMatchObject({ phase: 'Failed', reason: 'Evicted', message });
+  expect(node.pod.status!.conditions).toContainEqual(
+    expect.objectContaining({ type: 'DisruptionTarget', reason: 'TerminationByKubelet' }),
+  );
+  expect(node.machine.commandsOfType('start-container')).toHaveLength(1);
+});

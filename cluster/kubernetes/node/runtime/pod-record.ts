@@ -12,6 +12,7 @@ import type {
   Stored,
 } from 'course/kit';
 import {
+  type Eviction,
   type HookType,
   type LoadedImageInfo,
   type MachineEvent,
@@ -63,6 +64,7 @@ export interface PodRecord {
   readonly runs: readonly Run[];
   /** Failed starts by container name, kept until the next attempt. */
   readonly refusals: Readonly<Record<string, StartFailure>>;
+  readonly eviction?: Eviction;
 }
 
 type ExitEvent = Extract<MachineEvent, { type: 'ended' }>;

@@ -88,7 +88,8 @@ export class RemoteRuntime implements ContainerRuntime {
   /** Applies events from the machine. Duplicate events have no effect. */
   handleEvents(events: readonly MachineEvent[]): void {
     for (const event of events) {
-      if (event.type !== 'probe-result') this.#handleRunEvent(event);
+      if (event.type === 'evicted') this.#handleEviction(event);
+      else if (event.type !== 'probe-result') this.#handleRunEvent(event);
       else if (!this.#handleHookResult(event)) this.#probes.recordResult(event);
     }
   }
@@ -112,8 +113,9 @@ export class RemoteRuntime implements ContainerRuntime {
   }
 
   podStatus(uid: string): DetailedPodStatus {
-    const { sandboxes = [], runs = [] } = this.#state.find(uid) ?? {};
-    return { sandboxes, containers: runs.filter(({ isGuest }) => !isGuest) };
+    const { sandboxes = [], runs = [], eviction } = this.#state.find(uid) ?? {};
+    const containers = runs.filter(({ isGuest }) => !isGuest);
+    return { sandboxes, containers, ...(eviction && { eviction }) };
   }
 
   ephemeralContainers(uid: string): DetailedPodStatus['containers'] {
@@ -247,7 +249,14 @@ export class RemoteRuntime implements ContainerRuntime {
     this.#events.set(uid, [...this.takeEvents(uid), ...events]);
   }
 
-  #handleRunEvent(event: Exclude<MachineEvent, { type: 'probe-result' }>): void {
+  #handleEviction({ uid, eviction }: Extract<MachineEvent, { type: 'evicted' }>): void {
+    const record = this.#state.find(uid);
+    if (!record || record.eviction) return;
+    this.#state.write({ ...record, eviction });
+    this.#events.set(uid, [...this.takeEvents(uid), podEvents.evicted(eviction.message)]);
+  }
+
+  #handleRunEvent(event: Extract<MachineEvent, { id: string }>): void {
     const found = this.#state.findRun(({ id }) => id === event.id);
     if (!found || !isAlive(found.run)) return;
     const { record, run } = found;

@@ -3,11 +3,13 @@ import { t } from '../../../../text/messages.ts';
 import type { ContainerRuntime } from '../container-runtime.ts';
 import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { KubeletParts, PodActionsPart } from '../kubelet-parts.ts';
+import type { Eviction } from '../machine.ts';
 import type { NodeOptions } from '../node-options.ts';
 import { PodProbes } from '../probes/pod-probes.ts';
 import type { ProbeResponse } from '../probes/probe-response.ts';
 import { ContainerStarter } from './container-starter.ts';
 import { findDeadline, hasExceededDeadline, withDeadlineExceeded } from './deadline.ts';
+import { wasEvicted, withEviction } from './eviction.ts';
 import { observedPod } from './observed-pod.ts';
 import { PodSync } from './pod-sync.ts';
 import { terminateWaitingContainers } from './terminal-status.ts';
@@ -89,8 +91,10 @@ export class PodWorker {
     ];
     const probeEvents = this.#probe(this.#observed(pod, now), now, runProbe);
     const isPastDeadline = findDeadline(pod) <= now || hasExceededDeadline(pod);
+    const eviction = this.#findEviction(pod);
     const stopReason =
-      getStopReason(pod) ?? (isPastDeadline ? t('the Pod has exceeded its deadline') : undefined);
+      getStopReason(pod, eviction) ??
+      (isPastDeadline ? t('the Pod has exceeded its deadline') : undefined);
     const syncEvents = stopReason
       ? this.#sync.terminate(pod, stopReason)
       : this.#sync.sync(pod, this.#probes.results, now);
@@ -99,11 +103,17 @@ export class PodWorker {
     const { startsAt } = this.#starter;
     const finalStatus = isPastDeadline && ended ? withDeadlineExceeded(status) : status;
     return {
-      status: finalStatus,
+      status: eviction && ended ? withEviction(finalStatus, eviction) : finalStatus,
       ended,
       events: [...containerEvents, ...probeEvents, ...syncEvents],
       startsAt,
     };
+  }
+
+  /** An eviction doesn't change the outcome of a Pod that had already finished. */
+  #findEviction(pod: Stored<Pod>): Eviction | undefined {
+    if (isFinished(pod.status) && !wasEvicted(pod)) return undefined;
+    return this.#runtime.podStatus(pod.metadata.uid).eviction;
   }
 
   /**
@@ -148,8 +158,9 @@ export class PodWorker {
   }
 }
 
-function getStopReason({ metadata, status }: Stored<Pod>): string | undefined {
+function getStopReason({ metadata, status }: Stored<Pod>, eviction?: Eviction): string | undefined {
   if (metadata.deletionTimestamp !== undefined) return t('the Pod is being deleted');
+  if (eviction) return t('the Pod was evicted');
   return isFinished(status) ? t('the Pod has finished') : undefined;
 }
 
