@@ -38,10 +38,12 @@ describeIsolated('files in memory', () => {
 
   it('evicts a Pod whose files grow while the computer is low on memory', async () => {
     vi.mocked(freemem).mockReturnValue(2 ** 28);
-    run('head -c 120M /dev/zero > /a; sleep 600');
+    const uid = run('head -c 120M /dev/zero > /a; sleep 600');
     expect((await host.waitForEvent('evicted')).eviction.message).toBe(
       'The node was low on resource: memory. Threshold quantity: 500Mi, available: 262144Ki. ',
     );
+    // The kubelet responds while the Pod is still going down.
+    host.machine.execute([{ type: 'stop-container', id: `${uid}-0`, gracePeriodSeconds: 30 }]);
     expect(await host.waitForEvent('ended')).toMatchObject({ exitCode: 137 });
   });
 });

@@ -236,7 +236,9 @@ export class PodProcess {
 
   #send(request: ShimRequest): void {
     if (this.#child.connected) this.#child.send(request, () => {});
-    else if ('id' in request) this.#fail(request.id, podStoppedError);
+    // A signal's id is that of a running command, whose exit still has to be reported.
+    else if ('id' in request && this.#pending.has(request.id))
+      this.#fail(request.id, podStoppedError);
   }
 
   #handleEvent(event: ShimEvent, stream?: Socket): void {
