@@ -36,7 +36,7 @@ export const maxPodFilesMiB = 512;
  * The size of each tmpfs that a Pod can write to, which would otherwise be half of the host's
  * memory. `/dev` includes `/dev/shm`, which has the same size in a real container.
  */
-const tmpfsMiB = { [isolatedHome]: maxPodFilesMiB + 16, '/dev': 64, '/tmp': 64 };
+const tmpfsMiB = { [isolatedHome]: maxPodFilesMiB + 16, '/dev': 64 };
 /** Even an empty file takes about a kilobyte of memory. */
 const filesPerMiB = 400;
 
@@ -157,7 +157,8 @@ export function wrapInBubblewrap(
     '/proc',
     '--dev',
     '/dev',
-    '--tmpfs',
+    // Only a mount point, which each container's bubblewrap needs.
+    '--dir',
     '/tmp',
     '--tmpfs',
     isolatedHome,
