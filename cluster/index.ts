@@ -36,6 +36,7 @@ import type { SceneEnd, SceneEvent } from './scenes/scene-event.ts';
 import type { SnapshotContents } from './servers/etcd/snapshot/read-snapshot-file.ts';
 
 export { type ConformanceScore, readScore, saveScore } from './conformance/last-score.ts';
+export { readConsent, saveConsent } from './daemon/consent/stored-consent.ts';
 export type {
   ActivityEntry,
   ClusterView,
@@ -222,6 +223,11 @@ export async function removeImage(workspace: string, name: string): Promise<void
 
 async function openImageStore(workspace: string): Promise<ImageStore> {
   return new (await import('./runtime/image-store/image-store.ts')).ImageStore(workspace);
+}
+
+/** Counts the Pods that are waiting for consent, in a workspace's own and throwaway clusters. */
+export async function countPodsAwaitingConsent(workspace: string): Promise<number> {
+  return (await import('./daemon/consent/waiting-pods.ts')).countPodsAwaitingConsent(workspace);
 }
 
 /** Starts a Pod without a cluster to check how well Pods work on this machine. */

@@ -27,6 +27,11 @@ export function addClusterCommands(program: Command, run: LazyAction): void {
       .description(description)
       .addOption(workspaceOption())
       .addHelpText('after', `\nExample:\n  ${example}`);
+  const consentOption = () =>
+    new Option(
+      '--allow-unisolated',
+      "without bubblewrap, let this workspace's Pods run any command as you, from now on",
+    );
   command('up', 'start the cluster in the background', 'npx course cluster up')
     .helpGroup(clusterGroups.run)
     .option(
@@ -41,6 +46,7 @@ export function addClusterCommands(program: Command, run: LazyAction): void {
       `let a debugger attach (default port: ${clusterDebugPort})`,
       parseNonNegativeInt,
     )
+    .addOption(consentOption())
     .action(run(async () => (await import('../commands/cluster/up.ts')).up));
   command('down', 'stop the cluster but keep its objects', 'npx course cluster down')
     .helpGroup(clusterGroups.run)
@@ -252,6 +258,7 @@ export function addClusterCommands(program: Command, run: LazyAction): void {
     )
     .option('--minutes <n>', 'total time limit (default: 6 minutes per goal)', parsePositiveInt)
     .option('--seed <n>', 'repeat the drill with this seed', parseNonNegativeInt)
+    .addOption(consentOption())
     .action(run(async () => (await import('../commands/cluster/drill/drill.ts')).drill));
   cluster.commandsGroup(helpGroups.other).helpCommand(true);
 }

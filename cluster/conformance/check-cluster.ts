@@ -46,7 +46,7 @@ export async function checkCluster({
   onProgress,
   signal,
 }: CheckClusterOptions): Promise<AreaReport[]> {
-  const { apiserver: port, request, remark } = (await findCluster(root))!;
+  const { apiserver: port, request, remark, trustNamespaces } = (await findCluster(root))!;
   const compact = (revision: number) => request({ etcd: { call: 'compact', revision } });
   const { certificates } = new ClusterFolder(root).readSettings()!;
   // The cluster has a `remark` if its Pods aren't isolated. Use that instead of looking for
@@ -58,7 +58,7 @@ export async function checkCluster({
   const checks = areas.flatMap((area) => area.checks);
   const results: CheckResult[] = [];
   await runConformanceChecks(
-    { port, certificates, compact },
+    { port, certificates, compact, trustNamespaces },
     checks,
     (result) => {
       results.push(result);

@@ -1,5 +1,7 @@
+import { randomBytes } from 'node:crypto';
 import { runCheck } from '../client/check.ts';
 import type { Mismatch } from '../client/mismatch.ts';
+import type { RunningCluster } from '../daemon/running-cluster.ts';
 import type { ConformanceCheck } from './conformance-check.ts';
 import { type ClusterAddress, ConformanceClient } from './conformance-client.ts';
 
@@ -17,13 +19,14 @@ const concurrency = 8;
  * finishes. If the signal aborts, rejects once the running checks have removed what they created.
  */
 export async function runConformanceChecks(
-  address: ClusterAddress,
+  address: ClusterAddress & Pick<RunningCluster, 'trustNamespaces'>,
   checks: readonly ConformanceCheck[],
   onResult: (result: CheckResult) => void,
   signal?: AbortSignal,
 ): Promise<void> {
-  const runId = Date.now().toString(36);
-  const entries = checks.map((check, index) => ({ check, namespace: `check-${runId}-${index}` }));
+  const prefix = `check-${randomBytes(4).toString('hex')}-`;
+  await address.trustNamespaces(prefix);
+  const entries = checks.map((check, index) => ({ check, namespace: `${prefix}${index}` }));
   const parallelQueue = entries.filter(({ check }) => !check.serial);
   const drain = async (queue: typeof entries): Promise<void> => {
     for (let next = queue.shift(); next && !signal?.aborted; next = queue.shift()) {

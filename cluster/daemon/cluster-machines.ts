@@ -6,7 +6,7 @@ import type { ClusterAddresses } from '../kubernetes/live/addresses.ts';
 import type { CoreOutput } from '../kubernetes/live/exchange.ts';
 import type { UsageReport } from '../kubernetes/node/metrics/metrics-server.ts';
 import type { ClusterImages } from '../runtime/image-store/cluster-images.ts';
-import { openMachine } from '../runtime/local-machine.ts';
+import { type MachineOptions, openMachine } from '../runtime/local-machine.ts';
 import type { LogFolder } from '../runtime/log/log-folder.ts';
 import type { Machine } from '../runtime/machine.ts';
 import { Firewall, hostClient, toPolicyDestination } from '../runtime/network/firewall.ts';
@@ -38,6 +38,7 @@ export interface ClusterMachinesOptions {
    */
   readonly curlHome: string;
   readonly images: ClusterImages | undefined;
+  readonly mayStart: MachineOptions['mayStart'];
   readonly core: () => CoreSupervisor;
   /** Returns the directory for a node's container logs. */
   readonly logs: (node: string) => LogFolder;
@@ -74,6 +75,7 @@ export class ClusterMachines {
     disk,
     curlHome,
     images,
+    mayStart,
     core,
     logs,
   }: ClusterMachinesOptions) {
@@ -106,6 +108,7 @@ export class ClusterMachines {
         folder,
         disk,
         images,
+        mayStart,
         network: this.#network,
         logs: logFolder,
       });

@@ -30,6 +30,7 @@ import { StateFiles } from '../supervisor/store/state-files.ts';
 import { callWebhook } from './call-webhook.ts';
 import type { ClusterFolder, ClusterSettings } from './cluster-folder.ts';
 import { ClusterMachines } from './cluster-machines.ts';
+import { ConsentGate } from './consent/consent-gate.ts';
 import { ConsoleLog } from './console-log.ts';
 import { ActivityLog } from './control/activity-log.ts';
 import { watchEvents } from './control/watch-events.ts';
@@ -41,7 +42,7 @@ import { handleWebRequest } from './handle-web-request.ts';
 import { openImages } from './open-images.ts';
 import { reclaimVolumes } from './reclaim-volumes.ts';
 import { signRequests } from './sign-requests.ts';
-import { getSourceRoot, readThrowawayInfo } from './throwaway-info.ts';
+import { getSourceRoot, getWorkspaceOf, readThrowawayInfo } from './throwaway-info.ts';
 import { getEnforcementWarnings, watchNetworkPolicies } from './watch-network-policies.ts';
 
 /** The same interval as the real metrics server. */
@@ -76,6 +77,7 @@ export interface OpenCluster {
   readonly parts: Pick<PartsWatcher, 'use'>;
   readonly state: StateFiles;
   readonly machines: ClusterMachines;
+  readonly consent: ConsentGate;
   readonly admin: AdminClient;
   readonly web: HttpsServer;
   readonly etcd: EtcdServer;
@@ -113,8 +115,10 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   let core: CoreSupervisor | undefined;
   const nodeNames = Array.from({ length: nodes }, (_, index) => `node-${index + 1}`);
   const { images, describe: listLoadedImages } = openImages(root, () => core!);
+  const consent = new ConsentGate(getWorkspaceOf(root));
   const machines = new ClusterMachines({
     images,
+    mayStart: consent.mayStart,
     nodes: nodeNames,
     addresses,
     folder: runFolder,
@@ -212,6 +216,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
     parts,
     state,
     machines,
+    consent,
     admin,
     web,
     etcd,

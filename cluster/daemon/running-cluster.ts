@@ -51,6 +51,8 @@ export interface RunningCluster {
   accessContainer(request: ContainerRequest): Promise<ContainerResponse>;
   /** Switches to the currently saved files of these exercises, which must pass their tests. */
   loadParts(exercises: readonly string[]): Promise<null>;
+  /** Marks the namespaces with this random prefix as the course's, so their Pods need no consent. */
+  trustNamespaces(prefix: string): Promise<null>;
 }
 
 /**
@@ -86,5 +88,6 @@ function createClusterClient(folder: ClusterFolder, record: RunningRecord): Runn
     request: (request) => sendControlRequest(socket, { ask: 'request', request }),
     accessContainer: (request) => sendControlRequest(socket, { ask: 'inside', request }),
     loadParts: (exercises) => sendControlRequest(socket, { ask: 'use', exercises }),
+    trustNamespaces: (prefix) => sendControlRequest(socket, { ask: 'trust', prefix }),
   };
 }

@@ -20,7 +20,7 @@ import type { Machine, TerminalProcess, Usage } from './machine.ts';
 import type { PodNetwork } from './network/pod-network.ts';
 import { toNetworkPod } from './network/to-network-pod.ts';
 import type { ContainerRun } from './pod/container-run.ts';
-import { LocalPod } from './pod/local-pod.ts';
+import { LocalPod, type PodOptions } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';
 import { enforceMemoryLimits, updateMemoryLimit } from './pod/memory-limits.ts';
 import { runProbe } from './probe/run-probe.ts';
@@ -41,6 +41,8 @@ export interface MachineOptions {
   readonly address?: string;
   /** If false, Pods run as ordinary processes, as they do on a host without bubblewrap. */
   readonly isolated?: boolean;
+  /** Decides which containers may start if Pods aren't isolated. By default, all may. */
+  readonly mayStart?: PodOptions['mayStart'];
   /** Where logs are stored. By default they're under `folder` and are deleted with the machine. */
   readonly logs?: LogFolder;
   /**
@@ -72,6 +74,7 @@ class LocalMachine implements Machine {
   readonly #address: string | undefined;
   readonly #folder: string;
   readonly #isolated: boolean;
+  readonly #mayStart: PodOptions['mayStart'];
   readonly #network: PodNetwork;
   readonly #logs: LogFolder;
   readonly #disk: Disk | undefined;
@@ -97,6 +100,7 @@ class LocalMachine implements Machine {
     } = options;
     this.#folder = join(folder, node);
     this.#isolated = isolated;
+    this.#mayStart = isolated ? undefined : options.mayStart;
     this.#address = options.address;
     this.#network = network;
     this.#images = options.images;
@@ -192,6 +196,7 @@ class LocalMachine implements Machine {
             this.#program,
           ),
       images: this.#images,
+      mayStart: this.#mayStart,
       logs: this.#logs,
       maxLogFileBytes: () => this.#getLogFileLimit(),
       onConnection: (endpoint, stream) => this.#network.handleConnection(pod.uid, endpoint, stream),

@@ -40,6 +40,7 @@ export async function playLive(
     pause: () => setTimeout(pollIntervalMs),
     visit: (address: string, port: number) => findResponder(cluster, address, port),
   };
+  await cluster.trustNamespaces(connection.namespace);
   const result = await performScene(scene, connection, listener).finally(files.close);
   if (typeof result === 'string') return { kind: 'end', ok: true, text: result };
   return { kind: 'end', ok: false, text: describeMismatch(result) };

@@ -29,6 +29,7 @@ export {
 export type * from './kubelet/kubelet-parts.ts';
 export {
   type ContainerFiles,
+  consentMessage,
   type HookType,
   type HostPathRequirement,
   type LoadedImageInfo,

@@ -56,7 +56,7 @@ async function runChecks(
   isSelected: (name: string) => boolean,
 ): Promise<object[]> {
   const { certificates, cluster } = workspace;
-  const { apiserver: port, request } = cluster;
+  const { apiserver: port, request, trustNamespaces } = cluster;
   const compact = (revision: number) => request({ etcd: { call: 'compact', revision } });
   const areas = selectedAreas.map((area) =>
     selectRunnableChecks(area, getHostCapabilities(findIsolation().isAvailable)),
@@ -65,9 +65,13 @@ async function runChecks(
   for (const reason of new Set(unsupported.map((each) => each.why))) reportSkipped(reason);
   const checks = areas.flatMap((area) => area.checks.filter(({ name }) => isSelected(name)));
   const failed: object[] = [];
-  await runConformanceChecks({ port, certificates, compact }, checks, ({ check, mismatch }) => {
-    if (mismatch) failed.push({ test: check.name, ...mismatch });
-  });
+  await runConformanceChecks(
+    { port, certificates, compact, trustNamespaces },
+    checks,
+    ({ check, mismatch }) => {
+      if (mismatch) failed.push({ test: check.name, ...mismatch });
+    },
+  );
   const { components } = await cluster.view();
   return [...failed, ...components.filter(({ fault }) => fault)];
 }

@@ -16,6 +16,7 @@ import { printText } from '../../terminal.ts';
 import { formatClusterDebugInstructions, notInDebugModeMessage } from '../debugger-messages.ts';
 import { chooseOwnParts, clusterTarget, type OwnPartsOptions } from '../own-parts.ts';
 import { addWorkspaceFlag, addWorkspaceFlagToError } from '../workspace-flag.ts';
+import { applyConsentFlag, askIfPodsWait, type ConsentOptions } from './consent.ts';
 import { findWorkspaceRoot, removeFinishedThrowaway, warnIfOutdated } from './current-cluster.ts';
 import { getKubectlInstallHint } from './installed-programs.ts';
 import {
@@ -25,7 +26,7 @@ import {
   formatNodeCountUnchanged,
 } from './wording.ts';
 
-interface UpOptions extends OwnPartsOptions {
+interface UpOptions extends OwnPartsOptions, ConsentOptions {
   readonly nodes?: number;
   readonly gpus?: number;
   /** The debugger port, or true for the default one. */
@@ -35,6 +36,7 @@ interface UpOptions extends OwnPartsOptions {
 /** Starts the cluster in the background and suggests what to do next. */
 export async function up({ nodes, gpus, debug, ...options }: UpOptions): Promise<void> {
   const root = findWorkspaceRoot(options);
+  applyConsentFlag(options);
   await removeFinishedThrowaway(options);
   const { own } = await chooseOwnParts(clusterTarget, readCatalog(courseRoot), options);
   const debugPort = debug === true ? clusterDebugPort : debug;
@@ -54,6 +56,7 @@ export async function up({ nodes, gpus, debug, ...options }: UpOptions): Promise
   });
   for (const remark of remarks) printText(`${remark}\n`, process.stderr);
   if (gpus !== undefined) await applyGpuCount(root, gpus);
+  await askIfPodsWait(options);
   if (!isNew) {
     warnIfOutdated(await findCluster(root), options);
     const { debugPort: activePort } = running;

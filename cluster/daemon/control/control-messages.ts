@@ -24,6 +24,8 @@ export type ControlRequest =
   | { readonly ask: 'inside'; readonly request: ContainerRequest }
   /** Switches to the currently saved files of these exercises, which have passed their tests. */
   | { readonly ask: 'use'; readonly exercises: readonly string[] }
+  /** Lets the Pods in namespaces with this prefix start without the learner's consent. */
+  | { readonly ask: 'trust'; readonly prefix: string }
   | { readonly ask: 'stop' };
 
 /** The response type for each request type. */
@@ -36,6 +38,7 @@ export interface ControlResponses {
   request: CoreResponse;
   inside: ContainerResponse;
   use: null;
+  trust: null;
   stop: null;
 }
 

@@ -83,6 +83,8 @@ export class ControlServer {
         return accessContainer(machines, request.request);
       case 'use':
         return this.#cluster.parts.use(request.exercises);
+      case 'trust':
+        return this.#cluster.consent.trustNamespaces(request.prefix);
       case 'stop':
         return setImmediate(this.#stop) && null;
       case 'interfere':

@@ -10,11 +10,11 @@ import { checkCaller, startCallers } from '../engine/api-callers.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { hasGoalLabel } from '../engine/goal-label.ts';
+import { ambulanceScript } from '../engine/goal-scripts.ts';
 import { getImplicitGroups, serviceAccountUser } from '../engine/trials/permissions.ts';
 
 const urgentLevel = 'ambulance-urgent';
 const levels = { dispatch: urgentLevel, statistics: 'ambulance-slow' };
-const loop = "ask ''; sleep 2";
 const otherUsers = [
   serviceAccountUser('ambulance', 'default'),
   serviceAccountUser('default', 'dispatch'),
@@ -37,7 +37,7 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) => {
 };
 
 export const prepare: GoalRules['prepare'] = (cluster) =>
-  startCallers(cluster, Object.keys(levels), loop);
+  startCallers(cluster, Object.keys(levels), ambulanceScript);
 
 /**
  * The learner must route API requests from `dispatch`, and no other account, to the priority level
@@ -46,7 +46,7 @@ export const prepare: GoalRules['prepare'] = (cluster) =>
 export const check: GoalRules['check'] = async (cluster) => {
   const findLevel = await createLevelClassifier(cluster);
   for (const [name, level] of Object.entries(levels)) {
-    const problem = await checkCaller(cluster, name, loop, async (user) =>
+    const problem = await checkCaller(cluster, name, ambulanceScript, async (user) =>
       findLevel(user) === level
         ? undefined
         : t("Requests from `{name}` don't run at the priority level `{level}`.", { name, level }),

@@ -4,6 +4,7 @@
 import { t } from '../../../text/messages.ts';
 import { checkRunning } from './check-deployment.ts';
 import type { GoalCluster } from './goal-cluster.ts';
+import { serviceAccountPath } from './goal-scripts.ts';
 import { buildWorkload } from './pod-template.ts';
 import { findContainerByCommand } from './trials/app-checks.ts';
 import { cacheTrial } from './trials/cache-trial.ts';
@@ -11,29 +12,13 @@ import { readContainerFile } from './trials/container-exec.ts';
 import { hasPermission, serviceAccountUser } from './trials/permissions.ts';
 import { listReadyPods } from './workload-pods.ts';
 
-const serviceAccountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
-
-/**
- * Builds a caller's shell script. Inside `loop`, `ask QUERY` lists the ConfigMaps in the Pod's
- * namespace.
- */
-function buildScript(namespace: string, loop: string): string {
-  return `account="$POD_FILES${serviceAccountPath}"
-ask() {
-  curl -sf -o /dev/null --cacert "$account/ca.crt" \\
-    -H "Authorization: Bearer $(cat "$account/token")" \\
-    "https://kubernetes.default.svc/api/v1/namespaces/${namespace}/configmaps$1"
-}
-while true; do ${loop}; done`;
-}
-
 /** Creates a ServiceAccount and a Deployment for each name. */
 export async function startCallers(
   cluster: GoalCluster,
   names: readonly string[],
-  loop: string,
+  script: string,
 ): Promise<void> {
-  const command = ['sh', '-c', buildScript(cluster.namespace, loop)];
+  const command = ['sh', '-c', script];
   for (const name of names) {
     const spec = { serviceAccountName: name, containers: [{ name, image: 'busybox', command }] };
     await cluster.create('serviceaccounts', { metadata: { name } });
@@ -48,12 +33,12 @@ export async function startCallers(
 export async function checkCaller(
   cluster: GoalCluster,
   name: string,
-  loop: string,
+  script: string,
   checkUser: (user: string) => Promise<string | undefined>,
 ): Promise<string | undefined> {
   const problem = await checkRunning(cluster, name);
   if (problem) return problem;
-  const commandLine = buildScript(cluster.namespace, loop).replace(/\s+/g, ' ');
+  const commandLine = script.replace(/\s+/g, ' ');
   for (const pod of await listReadyPods(cluster, name)) {
     const container = findContainerByCommand(pod, commandLine)?.name;
     if (!container) return t('The code of the program `{name}` has changed.', { name });

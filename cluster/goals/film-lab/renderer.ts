@@ -1,6 +1,7 @@
 // The program that renders one reel. It's in a ConfigMap, so that a test can change its input.
 import { t } from '../../../text/messages.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { renderScript } from '../engine/goal-scripts.ts';
 import { commandLineOf } from '../engine/pod-template.ts';
 import { getPodRequest } from '../engine/quantities.ts';
 import { suggestRestart } from '../engine/suggest-restart.ts';
@@ -11,23 +12,13 @@ export interface Footage {
   readonly damagedReel?: number;
 }
 
-const script = `gpus=$(echo $GPU_DEVICE_0 $GPU_DEVICE_1 $GPU_DEVICE_2 $GPU_DEVICE_3 $GPU_DEVICE_4)
-echo "Rendering reel $JOB_COMPLETION_INDEX on $gpus"
-case $gpus in
-  'gpu-0 gpu-3' | 'gpu-1 gpu-4') ;;
-  *gpu-2*) echo 'error: out of memory on gpu-2'; exit 1 ;;
-  *) echo 'error: expected two GPUs with a link between them'; exit 1 ;;
-esac
-if [ "$JOB_COMPLETION_INDEX" = "$DAMAGED_REEL" ]; then echo 'error: the reel is damaged'; exit 3; fi
-sleep "$SECONDS_PER_REEL" && echo Done`;
-
 export async function loadFootage(
   cluster: GoalCluster,
   { secondsPerReel = 5, damagedReel }: Footage = {},
 ): Promise<void> {
   const metadata = { name: 'renderer' };
   const data = {
-    RENDERER: script,
+    RENDERER: renderScript,
     SECONDS_PER_REEL: String(secondsPerReel),
     DAMAGED_REEL: String(damagedReel ?? 'none'),
   };

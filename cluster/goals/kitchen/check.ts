@@ -1,6 +1,7 @@
 import { t } from '../../../text/messages.ts';
 import { checkCaller, startCallers } from '../engine/api-callers.ts';
 import type { GoalRules } from '../engine/goal.ts';
+import { kitchenScript } from '../engine/goal-scripts.ts';
 import {
   checkExcessPermissions,
   hasPermission,
@@ -9,10 +10,9 @@ import {
 } from '../engine/trials/permissions.ts';
 
 const callerNames = ['grill', 'salads', 'soups'];
-/** Mimics an informer, which lists again whenever its watch ends. */
-const loop = "ask ''; ask '?watch=true'; sleep 1";
 
-export const prepare: GoalRules['prepare'] = (cluster) => startCallers(cluster, callerNames, loop);
+export const prepare: GoalRules['prepare'] = (cluster) =>
+  startCallers(cluster, callerNames, kitchenScript);
 
 /** Allows any safe read in the namespace, so the `view` ClusterRole is a valid solution too. */
 function isAllowed(permission: Permission): boolean {
@@ -26,7 +26,7 @@ function isAllowed(permission: Permission): boolean {
 export const check: GoalRules['check'] = async (cluster) => {
   const users = new Map<string, string>();
   for (const name of callerNames) {
-    const problem = await checkCaller(cluster, name, loop, async (user) => {
+    const problem = await checkCaller(cluster, name, kitchenScript, async (user) => {
       users.set(user, name);
       return (await hasPermission(cluster, user, { verb: 'watch', resource: 'configmaps' }))
         ? undefined

@@ -3,6 +3,7 @@ import { t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { StageRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { lifeboatScript } from '../engine/goal-scripts.ts';
 import { readGoalState, saveGoalState } from '../engine/goal-state.ts';
 import { requireStep, requireSymptom } from '../engine/outage/polling.ts';
 import { collectorDecisions, daemonSetDecisions, lastNightsPod } from './decisions.ts';
@@ -46,19 +47,16 @@ export const laterStages: readonly StageRules[] = [failover, homecoming];
 async function replayLastNight(cluster: GoalCluster): Promise<void> {
   const position = `54.${randomInt(100, 1000)}N/12.${randomInt(100, 1000)}W`;
   await saveGoalState<State>(cluster, { position });
-  const script = [
-    `echo "on watch on ${standby}"`,
-    `echo "distress call from the trawler Marigold, position ${position}"`,
-    `curl -sf -m 2 radio || echo "couldn't alert the crew: the radio doesn't respond"`,
-    // The collector can only look up the Pod's labels while the Pod exists.
-    'sleep 2',
-  ].join('\n');
+  const env = [
+    { name: 'NODE', value: standby },
+    { name: 'POSITION', value: position },
+  ];
   await cluster.create('pods', {
     metadata: { name: lastNightsPod, labels: { app } },
     spec: {
       nodeName: standby,
       restartPolicy: 'Never',
-      containers: [{ name: 'crew', image: 'busybox', command: ['sh', '-c', script] }],
+      containers: [{ name: 'crew', image: 'busybox', command: ['sh', '-c', lifeboatScript], env }],
     },
   });
   const getPod = () => cluster.get('pods', lastNightsPod);

@@ -1,10 +1,12 @@
 // Sets up and checks the practice task in goal.md: running a `sensor` DaemonSet that reads a host
 // file on every node, including one with a "storm" taint. Each requirement returns a description of
 // the problem, or undefined if it's met.
+
 import { isPodReady, type Node, type Pod, type Stored } from 'course/kit';
 import { msg, t } from '../../../text/messages.ts';
 import type { GoalRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { idleCommand } from '../engine/goal-scripts.ts';
 import { checkRequirements } from '../engine/requirements.ts';
 import { readContainerFile, runInContainer } from '../engine/trials/container-exec.ts';
 import { withTrialPod } from '../engine/trials/trial-pod.ts';
@@ -37,7 +39,7 @@ export const findConflict: GoalRules['findConflict'] = async (cluster) => {
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   const volumeMounts = [{ name: 'logs', mountPath: '/logs' }];
-  const containers = [{ name: 'vane', image: 'busybox', command: ['sleep', '60'], volumeMounts }];
+  const containers = [{ name: 'vane', image: 'busybox', command: idleCommand, volumeMounts }];
   const volumes = [
     { name: 'logs', hostPath: { path: '/goals/weather', type: 'DirectoryOrCreate' } },
   ];

@@ -6,7 +6,7 @@ import type {
   PodIdentity,
   PodSandboxConfig,
 } from '#kubernetes-logic';
-import { rootImageMessage, wouldRunAsRoot } from '#kubernetes-logic';
+import { consentMessage, rootImageMessage, wouldRunAsRoot } from '#kubernetes-logic';
 import { clusterNow } from '../../supervisor/steady-clock.ts';
 import type { ClusterImages } from '../image-store/cluster-images.ts';
 import { explainMissingImage, findImage } from '../images/find-image.ts';
@@ -19,7 +19,7 @@ import { createLoadedImage } from './loaded-image.ts';
 import { PodProcess, type PodProcessOptions } from './pod-process.ts';
 import { createSuppliedImage } from './supplied-image.ts';
 
-type StartContainerCommand = Extract<MachineCommand, { type: 'start-container' }>;
+export type StartContainerCommand = Extract<MachineCommand, { type: 'start-container' }>;
 
 export interface PodOptions {
   /** The sandbox ID. */
@@ -30,6 +30,8 @@ export interface PodOptions {
   readonly environment: PodEnvironment;
   /** Absent if the Pod can run only supplied images. */
   readonly images?: ClusterImages | undefined;
+  /** Returns false if the container has to wait for the learner's consent. */
+  readonly mayStart?: ((command: StartContainerCommand) => boolean) | undefined;
   /** The path of the bundled program that runs inside Pods. */
   readonly program: string;
   readonly logs: LogFolder;
@@ -117,8 +119,9 @@ export class LocalPod {
   }
 
   /** Returns the container's image, or the reason why it can't have one. */
-  #resolveImage({ container, loadedImage }: StartContainerCommand): ContainerImage | string {
-    const { environment, images, ip, onPortsChange } = this.#options;
+  #resolveImage(command: StartContainerCommand): ContainerImage | string {
+    const { container, loadedImage } = command;
+    const { environment, images, ip, onPortsChange, mayStart } = this.#options;
     const { image: reference = '' } = container;
     const context = {
       container,
@@ -135,6 +138,7 @@ export class LocalPod {
     const missing = explainMissingImage(reference, environment.hasProgram, container);
     const image = findImage(reference);
     if (missing || !image || wouldRunAsRoot(container)) return missing ?? rootImageMessage;
+    if (mayStart && !mayStart(command)) return consentMessage;
     return createSuppliedImage(image, context, environment);
   }
 

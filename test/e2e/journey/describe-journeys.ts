@@ -186,6 +186,8 @@ function defineSteps(profile: HostProfile): void {
     const services = await runCommand(clusterShell, 'kubectl get service web');
     const [address] = /127(\.\d+){3}/.exec(services)!;
     const command = curl.replace(/127(\.\d+){3}/, address);
+    // Without bubblewrap, the Pods from here on would wait for consent.
+    await runCommand(clusterShell, 'npx course cluster up --allow-unisolated');
     // Anything a Pod prints before kubectl attaches appears only in its log.
     const inPod = `kubectl run caller -i --restart=Never --image=curlimages/curl -- ${command} -s && kubectl logs caller`;
     expect(await runCommand(clusterShell, profile.has('curl') ? command : inPod)).toMatch(

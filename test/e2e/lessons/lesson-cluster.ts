@@ -56,9 +56,10 @@ export class LessonCluster {
 
   /**
    * If `useBubblewrap` is false, bubblewrap is blocked as it is on Ubuntu, and commands run as an
-   * unprivileged user even if the test runs as root.
+   * unprivileged user even if the test runs as root. The reader then agrees to run unisolated
+   * commands, unless `agrees` is false.
    */
-  constructor(kubectl: string, useBubblewrap = true) {
+  constructor(kubectl: string, useBubblewrap = true, agrees = !useBubblewrap) {
     const binDir = join(this.#home, 'programs');
     mkdirSync(binDir);
     this.#user = useBubblewrap || process.getuid!() !== 0 ? {} : { uid: nobodyId, gid: nobodyId };
@@ -70,7 +71,7 @@ export class LessonCluster {
     const PATH = `${binDir}${delimiter}${process.env.PATH}`;
     this.#environment = { PATH, HOME: this.#home, KUBECACHEDIR: join(this.#home, 'cache') };
     this.#runCourse('init', 'my-cluster');
-    const upOutput = this.#runCourse('cluster', 'up');
+    const upOutput = this.#runCourse('cluster', 'up', ...(agrees ? ['--allow-unisolated'] : []));
     this.#addresses = [
       /shop\.localhost(:\d+)/.exec(upOutput)![1]!,
       /@[\d.]+( -p \d+)?/.exec(upOutput)![0],

@@ -13,6 +13,7 @@ import { type ExitCode, exitCode } from '../../../exit-code.ts';
 import { withInterrupt } from '../../../interrupt.ts';
 import { printColored } from '../../../terminal.ts';
 import { addWorkspaceFlag } from '../../workspace-flag.ts';
+import { askBeforeDrill, type ConsentOptions } from '../consent.ts';
 import { type ClusterOptions, requireUpToDateCluster } from '../current-cluster.ts';
 import { GoalRun } from '../goal/goal-run.ts';
 import { confirmLosses } from '../goal/kept-goal.ts';
@@ -23,7 +24,7 @@ import { type ActiveGoal, playDrill } from './play-drill.ts';
 import { openPlayer } from './player.ts';
 import { formatDrillIntro, formatDrillResult, formatRepeatCommand } from './wording.ts';
 
-interface DrillOptions extends ClusterOptions, Omit<DrillRequest, 'seed'> {
+interface DrillOptions extends ConsentOptions, Omit<DrillRequest, 'seed'> {
   readonly seed?: number;
 }
 
@@ -40,6 +41,7 @@ export async function drill(options: DrillOptions): Promise<ExitCode> {
   const progress = openProgress(workspace);
   await requireUpToDateCluster(options);
   if (!(await confirmLosses(await findLosses(plan.goals, options)))) return exitCode.notPassed;
+  await askBeforeDrill(options);
   printColored(formatDrillIntro(plan, formatCd(workspace.dir)));
   const record = ({ goal, outcome }: Round) => {
     if (outcome === 'reached')

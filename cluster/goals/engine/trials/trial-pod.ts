@@ -13,6 +13,7 @@ import { getUnschedulableMessage } from '#kubernetes-logic';
 import { quoteShellArg } from '../../../../platform/index.ts';
 import { t } from '../../../../text/messages.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
+import { idleCommand } from '../goal-scripts.ts';
 import { cacheTrial } from './cache-trial.ts';
 import { CannotTestError } from './cannot-test.ts';
 import { type ContainerRef, runInContainer } from './container-exec.ts';
@@ -69,7 +70,7 @@ export async function withTrialPod<T>(
  * scheduler picks.
  */
 export function requirePodStarts(cluster: GoalCluster, nodeName?: string): Promise<undefined> {
-  const containers = [{ name: 'trial', image: 'busybox', command: ['sleep', '90'] }];
+  const containers = [{ name: 'trial', image: 'busybox', command: idleCommand }];
   return withTrialPod(cluster, { nodeName, containers }, async () => undefined);
 }
 
@@ -109,7 +110,7 @@ export async function probeDetectsFailure(
 ): Promise<boolean> {
   const probe = container[kind];
   if (!probe) return false;
-  const deadContainer = { ...container, command: ['sleep', '90'], args: undefined };
+  const deadContainer = { ...container, command: idleCommand, args: undefined };
   const probeCommand = probe.exec?.command;
   return cacheTrial(cluster, [pod.metadata.uid, container.name, kind], () => {
     if (!probeCommand) return probeFailsInIsolation(cluster, pod, deadContainer, probe);

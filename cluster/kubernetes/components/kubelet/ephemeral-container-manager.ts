@@ -1,6 +1,7 @@
-import type { Container, ContainerStatus, Pod, PodStatus, Stored } from 'course/kit';
+import type { Clock, Container, ContainerStatus, Pod, PodStatus, Stored } from 'course/kit';
 import type { ContainerPreparer, ContainerRuntime } from '#kubernetes-logic';
 import {
+  consentMessage,
   containerStatus,
   describeImageError,
   MissingSource,
@@ -8,6 +9,8 @@ import {
   rootImageMessage,
   withAddresses,
 } from '#kubernetes-logic';
+
+const consentRetryMs = 1000;
 
 /**
  * Runs the ephemeral containers that `kubectl debug` adds to a Pod. Each is started once and
@@ -21,11 +24,16 @@ export class EphemeralContainerManager {
    * Container ids by Pod and name. A container whose image can't be pulled leaves no other trace.
    */
   readonly #started = new Map<string, string>();
+  /** When to try again to start the containers that await consent, by Pod and name. */
+  readonly #retryAt = new Map<string, number>();
+  readonly #clock: Clock;
 
   constructor(
     runtime: ContainerRuntime,
     nodeOptions: NodeOptions & { readonly preparer: ContainerPreparer },
+    clock: Clock,
   ) {
+    this.#clock = clock;
     this.#runtime = runtime;
     this.#nodeOptions = nodeOptions;
   }
@@ -39,7 +47,8 @@ export class EphemeralContainerManager {
     const statuses = status.ephemeralContainerStatuses ?? [];
     if (status.phase === 'Running' && pod.metadata.deletionTimestamp === undefined) {
       for (const ephemeral of ephemeralContainers) {
-        if (!this.#isStarted(pod, ephemeral, statuses)) this.#start(pod, ephemeral);
+        if (!this.#isStarted(pod, ephemeral, statuses) || this.#isRetryDue(pod, ephemeral))
+          this.#start(pod, ephemeral);
       }
     }
     const containers = this.#runtime.ephemeralContainers?.(pod.metadata.uid) ?? [];
@@ -60,10 +69,12 @@ export class EphemeralContainerManager {
    * machine reports others afterwards.
    */
   #findImageError(pod: Stored<Pod>, ephemeral: Container, statuses: readonly ContainerStatus[]) {
-    const message = this.#runtime.startFailure?.(
-      this.#started.get(getContainerKey(pod, ephemeral)) ?? '',
-    );
-    if (message === rootImageMessage)
+    const key = getContainerKey(pod, ephemeral);
+    const runs = this.#runtime.ephemeralContainers?.(pod.metadata.uid) ?? [];
+    if (runs.some(({ name, state }) => name === ephemeral.name && state !== 'Created'))
+      this.#retryAt.delete(key);
+    const message = this.#findFailure(key) ?? (this.#retryAt.has(key) ? consentMessage : undefined);
+    if (message === rootImageMessage || message === consentMessage)
       return { reason: 'CreateContainerConfigError', message, until: 0 } as const;
     if (message !== undefined) return { reason: 'ErrImagePull', message, until: 0 } as const;
     const reason =
@@ -71,6 +82,19 @@ export class EphemeralContainerManager {
       this.#nodeOptions.images?.findError(pod, ephemeral);
     if (!reason) return undefined;
     return { reason, message: describeImageError(reason, ephemeral.image ?? '').message, until: 0 };
+  }
+
+  #findFailure(key: string): string | undefined {
+    return this.#runtime.startFailure?.(this.#started.get(key) ?? '');
+  }
+
+  #isRetryDue(pod: Stored<Pod>, ephemeral: Container): boolean {
+    const key = getContainerKey(pod, ephemeral);
+    const now = this.#clock.now();
+    if (this.#findFailure(key) !== consentMessage || now < (this.#retryAt.get(key) ?? 0))
+      return false;
+    this.#retryAt.set(key, now + consentRetryMs);
+    return true;
   }
 
   #isStarted({ metadata }: Stored<Pod>, { name }: Container, statuses: readonly ContainerStatus[]) {

@@ -117,7 +117,7 @@ export class Kubelet implements Component {
     const { preparer } = nodeOptions;
     this.#refresher = preparer && new FileRefresher(runtime, { ...nodeOptions, preparer }, clock);
     this.#ephemeralContainers =
-      preparer && new EphemeralContainerManager(runtime, { ...nodeOptions, preparer });
+      preparer && new EphemeralContainerManager(runtime, { ...nodeOptions, preparer }, clock);
     this.#pods = new PodWorkers(podParts, clock, runtime, runProbe, nodeOptions);
     this.#heartbeat = new parts['kubelet/node-registration-heartbeat'].NodeHeartbeat({
       client,

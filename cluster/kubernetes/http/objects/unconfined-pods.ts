@@ -77,7 +77,7 @@ function listContainersWithCommands(spec: PodSpec): string[] {
 function getCommandWarnings(names: readonly string[]): string[] {
   if (names.length === 0) return [];
   return [
-    `commands in container ${names.join(', ')} aren't sandboxed: they run ${unsandboxedExplanation}`,
+    `commands in container ${names.join(', ')} aren't sandboxed on this computer, so they only start with your consent. If the Pod waits, run: npx course cluster up`,
     "these commands have no ServiceAccount token in /var/run/secrets, only the provided wget, curl, nc, nslookup, dig and database clients can resolve Service names, and Services can't reach servers that you start yourself",
   ];
 }
@@ -96,6 +96,7 @@ function getVolumeWarnings(paths: readonly string[]): string[] {
   ];
 }
 
+/** Only a guess for an early warning. The runtime decides which containers have to wait. */
 function hasCustomCommand(container: Container): boolean {
   const { image = '', args } = container;
   // Flags go to the image's built-in program, as do all arguments to agnhost.

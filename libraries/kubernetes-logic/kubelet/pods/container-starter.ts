@@ -2,7 +2,7 @@ import type { Container, Pod, Stored } from 'course/kit';
 import { type ContainerRuntime, resizedSpecHash } from '../container-runtime.ts';
 import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { PodActionsPart } from '../kubelet-parts.ts';
-import { mountFailurePrefix } from '../machine.ts';
+import { consentMessage, mountFailurePrefix } from '../machine.ts';
 import type { PreparedContainer } from '../mounts-and-environment/container-preparer.ts';
 import {
   describeRootImage,
@@ -112,7 +112,9 @@ export class ContainerStarter {
     const imageEvents = this.#awaitImage(pod, container, now);
     if (imageEvents) return imageEvents;
     const previous = this.waitReasons.get(name);
-    if (previous?.reason === 'ContainerCreating' && now < previous.until) return [];
+    const awaitsConsent = previous?.message === consentMessage;
+    const awaitsMachine = awaitsConsent || previous?.reason === 'ContainerCreating';
+    if (awaitsMachine && now < previous.until) return [];
     const prepared = catchMissingSource(() => this.#prepare(pod, container));
     if (typeof prepared === 'string') return this.#awaitConfig(name, prepared, now);
     const { mounts, loadedImage } = prepared;
@@ -121,7 +123,10 @@ export class ContainerStarter {
     const status = this.#runtime.podStatus(pod.metadata.uid);
     const lastRun = status.containers.find((each) => each.name === name);
     const isResize = lastRun?.specHash === resizedSpecHash;
-    const ms = isResize ? 0 : this.#backOff.tryStart(pod, toBackOffKey(container), status, now);
+    const ms =
+      isResize || awaitsConsent
+        ? 0
+        : this.#backOff.tryStart(pod, toBackOffKey(container), status, now);
     if (ms > 0) {
       const waitReason = { reason: 'CrashLoopBackOff', until: now + ms } as const;
       return this.#setWaiting(name, waitReason, kubeletEvents.backOff(pod, name, ms));
@@ -188,6 +193,7 @@ export class ContainerStarter {
     const message = this.#runtime.startFailure?.(id);
     if (message === undefined) return [];
     if (message.startsWith(mountFailurePrefix)) return this.#awaitVolume(name, message, now);
+    if (message === consentMessage) return this.#awaitConfig(name, message, now);
     if (message === rootImageMessage) {
       this.#rootImages.add(container.image);
       return this.#awaitConfig(name, describeRootImage(pod, container), now);
