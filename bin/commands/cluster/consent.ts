@@ -25,7 +25,7 @@ export function applyConsentFlag(options: ConsentOptions): void {
 /** Asks if a Pod is waiting for the answer. */
 export async function askIfPodsWait(options: ClusterOptions): Promise<void> {
   const workspace = findWorkspaceRoot(options);
-  if (findIsolation().isAvailable || readConsent(workspace)) return;
+  if (readConsent(workspace)) return;
   const count = await countPodsAwaitingConsent(workspace);
   if (count === 0) return;
   printText(

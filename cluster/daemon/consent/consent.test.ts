@@ -50,6 +50,7 @@ it.each<[string, Partial<Container>, Mounts?]>([
   ['BASH_ENV', { image: 'postgres', ...env('BASH_ENV') }],
   ['flags that a script evaluates', { image: 'postgres', ...env('POSTGRES_INITDB_ARGS') }],
   ["SQL in a database's name", { image: 'mysql', ...env('MYSQL_DATABASE', 'a`; select 1') }],
+  ['data outside its directory', { image: 'postgres', ...env('PGDATA', '/../data') }],
   ['an init script', { image: 'postgres' }, file('/docker-entrypoint-initdb.d/a.sh')],
   ["a database's config", { image: 'mysql' }, file('/root/.my.cnf')],
   ['a replaced program', { image: 'pause' }, file('/etc/../opt/shims/sleep')],

@@ -14,8 +14,8 @@ export async function countPodsAwaitingConsent(workspace: string): Promise<numbe
 
 async function listPods(root: string): Promise<Pod[]> {
   const cluster = await findCluster(root);
-  // The apiserver wouldn't respond while a debugger has paused it.
-  if (!cluster || (await cluster.view()).halt) return [];
+  // Only a cluster without isolation has a remark. One that a debugger has paused wouldn't respond.
+  if (!cluster?.remark || (await cluster.view()).halt) return [];
   return (await cluster.get<{ items: Pod[] }>('/api/v1/pods', 'application/json')).items;
 }
 

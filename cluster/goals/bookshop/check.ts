@@ -3,6 +3,7 @@ import { msg, t } from '../../../text/messages.ts';
 import { checkReplicas } from '../engine/check-replicas.ts';
 import type { GoalRules, StageRules } from '../engine/goal.ts';
 import type { GoalCluster } from '../engine/goal-cluster.ts';
+import { backupCommand, fullBackupCommand } from '../engine/goal-scripts.ts';
 import { checkService } from '../engine/outage/check-service.ts';
 import { findEvent } from '../engine/outage/evidence.ts';
 import {
@@ -24,8 +25,8 @@ const maxReactionSeconds = 60;
 const marginSeconds = 10;
 
 // The first backup delays each query, and the full one blocks it, so no timeout is long enough.
-const backup = createBackup('/backup');
-const fullBackup = createBackup('/backup/full');
+const backup = createBackup(backupCommand);
+const fullBackup = createBackup(fullBackupCommand);
 
 export const prepare: GoalRules['prepare'] = async (cluster) => {
   await requireStep(cluster, () => checkReplicas(cluster, 'database', 1));
@@ -97,8 +98,7 @@ export const causes: GoalRules['causes'] = [
   },
 ];
 
-function createBackup(path: string): TriggerJob {
-  const command = ['curl', '-sS', `http://database${path}`];
+function createBackup(command: string[]): TriggerJob {
   return new TriggerJob('backup', { containers: [{ name: 'backup', image: 'busybox', command }] });
 }
 

@@ -1,7 +1,7 @@
 import type { Container, Unstructured } from 'course/kit';
 import { parseAllDocuments } from 'yaml';
 import { findPodSpec } from '../../kubernetes/objects/find-pod-spec.ts';
-import { goalScripts, idleCommand } from './goal-scripts.ts';
+import { goalCommands, idleCommand } from './goal-scripts.ts';
 import { readGoals } from './read-goals.ts';
 
 interface GoalContainer {
@@ -12,8 +12,7 @@ interface GoalContainer {
 /** Lists the containers that the goals create, as far as their commands are concerned. */
 export function listGoalContainers(root: string): GoalContainer[] {
   return readGoals(root).flatMap(({ name, objects, laterStages = [] }) => {
-    const script = goalScripts[name];
-    const commands = script ? [idleCommand, ['sh', '-c', script]] : [idleCommand];
+    const commands = [idleCommand, ...(goalCommands[name] ?? [])];
     const scripted = commands.map((command) => ({
       namespace: name,
       container: { name, image: 'busybox', command },

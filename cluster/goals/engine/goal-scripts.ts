@@ -41,10 +41,14 @@ echo "distress call from the trawler Marigold, position $POSITION"
 curl -sf -m 2 radio || echo "couldn't alert the crew: the radio doesn't respond"
 sleep 2`;
 
-/** The shell scripts, by goal. */
-export const goalScripts: Readonly<Record<string, string>> = {
-  ambulance: ambulanceScript,
-  'film-lab': renderScript,
-  kitchen: kitchenScript,
-  lifeboat: lifeboatScript,
+export const backupCommand = ['curl', '-sS', 'http://database/backup'];
+export const fullBackupCommand = ['curl', '-sS', 'http://database/backup/full'];
+
+/** The commands, by goal. */
+export const goalCommands: Readonly<Record<string, readonly string[][]>> = {
+  ambulance: [['sh', '-c', ambulanceScript]],
+  bookshop: [backupCommand, fullBackupCommand],
+  'film-lab': [['sh', '-c', renderScript]],
+  kitchen: [['sh', '-c', kitchenScript]],
+  lifeboat: [['sh', '-c', lifeboatScript]],
 };

@@ -75,6 +75,7 @@ function runsHostApplication({ runs }: Image): boolean {
 function isUnsafeSetting({ name, value = '' }: { name: string; value?: string }): boolean {
   // A database's name is pasted into SQL, and the client has a command that starts a shell.
   if (/_(DB|DATABASE)$/.test(name) && /[`\\]/.test(value)) return true;
+  if (name === 'PGDATA' && value.includes('..')) return true;
   return databaseSetting.test(name) && !plainSetting.test(name);
 }
 

@@ -93,6 +93,10 @@ describe.skipIf(!hasTools)('without bubblewrap', () => {
     await run('kubectl logs busybox', 'hello');
   });
 
+  it("the checks' Pods need no consent", async () => {
+    await startCluster()('npx course cluster check --only auth && echo passed all', 'passed all');
+  });
+
   it('a drill asks before it starts', async () => {
     await runInTerminal(startCluster(), 'drill', question);
   });
