@@ -91,6 +91,10 @@ export const dataRules = [
       'test/e2e/postgres/workers.test.ts',
     ],
   },
+  {
+    paths: /^\.devcontainer\/|^test\/e2e\/dev-container\/.*\.sh$/,
+    tests: ['test/e2e/dev-container/'],
+  },
   { paths: /^test\/oracle\/(?:recordings|subjects)\//, tests: ['test/e2e/real-apiserver.test.ts'] },
   // The package's manifest, and the steps of its build.
   {

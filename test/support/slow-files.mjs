@@ -15,6 +15,7 @@ export const slowFiles = [
   'test/e2e/conformance.test.ts',
   'test/e2e/class/random-term/',
   'test/e2e/journey/',
+  'test/e2e/dev-container/',
   'test/soak/',
 ];
 
