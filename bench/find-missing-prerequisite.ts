@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { courseRoot, getSandboxReport } from '../grader/index.ts';
+import { courseRoot, getSandboxReport, suggestIsolation } from '../grader/index.ts';
 import { findOnPath } from '../grader/sandbox/host.ts';
 import type { RowGroup } from './options.ts';
 
@@ -24,7 +24,7 @@ export async function findMissingPrerequisite(rows: readonly RowGroup[]): Promis
     return 'the script command (from util-linux) for the terminal row. Install it, or select other rows with --rows.';
   const sandboxed = rows.filter((row) => sandboxedGroups.includes(row));
   if (sandboxed.length === 0) return null;
-  const { strength, meaning, advice } = await getSandboxReport();
+  const { strength, meaning } = await getSandboxReport();
   if (strength === 'bubblewrap') return null;
-  return `bubblewrap for these rows: ${sandboxed.join(', ')}; ${advice ?? meaning}`;
+  return `bubblewrap for these rows: ${sandboxed.join(', ')}; ${meaning} ${await suggestIsolation()}`;
 }

@@ -35,6 +35,7 @@ import type { LiveWorkspace } from './scenes/play-live.ts';
 import type { SceneEnd, SceneEvent } from './scenes/scene-event.ts';
 import type { SnapshotContents } from './servers/etcd/snapshot/read-snapshot-file.ts';
 
+export { suggestIsolation, suggestIsolationBriefly } from '../grader/hosting.ts';
 export { type ConformanceScore, readScore, saveScore } from './conformance/last-score.ts';
 export type {
   ActivityEntry,

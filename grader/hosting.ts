@@ -33,6 +33,6 @@ export { getPersistentUid, isRoot, nextSandboxUid } from './sandbox/host.ts';
 export { killGroup } from './sandbox/kill-group.ts';
 export { ProcessTree } from './sandbox/process-tree.ts';
 export { listProcessors } from './sandbox/processors.ts';
-export { getNamespaceAdvice, getSandboxReport } from './sandbox/strength.ts';
+export { getSandboxReport, suggestIsolation, suggestIsolationBriefly } from './sandbox/strength.ts';
 export { loadReferenceCode } from './simulation/reference-code.ts';
 export type { SourceLocation } from './verdict/record.ts';

@@ -27,6 +27,11 @@ export const getSandboxReport = lazy(
   async () => (await import('./sandbox/strength.ts')).getSandboxReport,
 );
 
+/** Tells the user how to get the bubblewrap sandbox on this computer. */
+export const suggestIsolation = lazy(
+  async () => (await import('./sandbox/strength.ts')).suggestIsolation,
+);
+
 /**
  * Type-checks a submission's files in a single compiler run. Returns null if TypeScript isn't
  * installed.

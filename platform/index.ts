@@ -23,4 +23,4 @@ export {
   withoutNpmDefaultEditor,
 } from './windows/programs.ts';
 export { enableRenameRetries } from './windows/retry-rename.ts';
-export { installWslAdvice, isDeviceName, isWindows, toUrlPath } from './windows/windows.ts';
+export { isDeviceName, isWindows, toUrlPath } from './windows/windows.ts';

@@ -143,6 +143,7 @@ const releasedLinks = [
   'authoring.md#add-an-exercise',
   'authoring.md#translations',
   'cluster.md#who-can-access-your-cluster',
+  'container.md',
   'goals.md#add-a-goal',
   'learning.md#upgrade-the-course',
   'limits.md#without-bubblewrap',

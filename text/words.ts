@@ -8,3 +8,8 @@ export function formatList(names: readonly string[]): string {
 export function pluralize(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
+
+/** Lets a sentence continue another one. */
+export function lowerFirst(text: string): string {
+  return text[0]!.toLowerCase() + text.slice(1);
+}

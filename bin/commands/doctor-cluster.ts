@@ -5,7 +5,6 @@ import {
   examinePods,
   explainWhyImagesCannotRun,
   findCluster,
-  findIsolation,
   requireNftables,
 } from '../../cluster/index.ts';
 import { MachineFault } from '../../grader/index.ts';
@@ -87,8 +86,7 @@ export function checkImages(): DoctorFinding {
     return { name, state: 'good', found, advice: null };
   }
   const found = `${missing.message} This only affects npx course cluster load`;
-  // Without bubblewrap, `fix` only refers to this command.
-  return { name, state: 'note', found, advice: findIsolation().advice ?? missing.fix };
+  return { name, state: 'note', found, advice: missing.fix };
 }
 
 /** Loads a few rules in a throwaway network namespace. */
@@ -105,7 +103,7 @@ export async function checkNftables(): Promise<DoctorFinding> {
   } catch (error) {
     if (!(error instanceof MachineFault)) throw error;
     const found = `${error.what} This only affects npx course nftables`;
-    return { name, state: 'note', found, advice: process.platform === 'linux' ? error.fix : null };
+    return { name, state: 'note', found, advice: error.fix };
   }
 }
 

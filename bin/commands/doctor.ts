@@ -6,6 +6,7 @@ import {
   findCompiler,
   getSandboxReport,
   type ResultRecord,
+  suggestIsolation,
 } from '../../grader/index.ts';
 import {
   chooseEditor,
@@ -67,7 +68,7 @@ export async function doctor({ json, workspace }: DoctorOptions): Promise<void> 
     await checkTypeScript(),
     ...checkWorkspace(workspace),
     ...(isWindows
-      ? [windowsClusterFinding]
+      ? [{ ...windowsClusterFinding, advice: await suggestIsolation() }]
       : await checkCluster(gradingFinding.state === 'good' && !runtimeProblem)),
     checkTerminal(),
     ...checkBuild(),
@@ -125,12 +126,12 @@ function checkBuild(): DoctorFinding[] {
 }
 
 async function checkSandbox(): Promise<DoctorFinding> {
-  const { strength, meaning, advice } = await getSandboxReport();
+  const { strength, meaning } = await getSandboxReport();
   return {
     name: 'sandbox',
     state: strength === 'bubblewrap' ? 'good' : 'note',
     found: `${strength}. ${meaning}`,
-    advice,
+    advice: strength === 'bubblewrap' ? null : await suggestIsolation(),
   };
 }
 

@@ -3,6 +3,7 @@ import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { courseVersion } from '../../grader/course-version.ts';
 import { loadSuiteCode } from '../../grader/engine/suite/suite-code.ts';
+import { suggestIsolation } from '../../grader/hosting.ts';
 import { graderVersion } from '../grading/grader-version.ts';
 import { checkJobSuite, checkRequirements } from './compatibility.ts';
 
@@ -16,7 +17,7 @@ it('rejects a class that needs another version or a stronger sandbox, and says w
   expect(() => checkRequirements({ ...requirements, course: '9.9.9' }, 'bubblewrap')).toThrow(
     'Install version 9.9.9 here',
   );
-  expect(() => checkRequirements(requirements, 'process')).toThrow('course doctor');
+  expect(() => checkRequirements(requirements, 'process')).toThrow(suggestIsolation());
   expect(() => checkRequirements({ ...requirements, sandbox: 'auto' }, 'process')).not.toThrow();
 });
 

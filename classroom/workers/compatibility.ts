@@ -1,5 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
-import { loadSuiteCode, type SandboxStrength } from '../../grader/hosting.ts';
+import { loadSuiteCode, type SandboxStrength, suggestIsolation } from '../../grader/hosting.ts';
 import { courseVersion } from '../../grader/index.ts';
 import { graderVersion, toCourseVersion } from '../grading/grader-version.ts';
 import type { Job } from '../store/job-queue.ts';
@@ -29,7 +29,7 @@ export function checkRequirements(
   }
   if (sandbox === 'required' && strength !== 'bubblewrap')
     throw new IncompatibleWorkerError(
-      "it requires the bubblewrap sandbox, which doesn't work here. Run `npx course doctor` to see why.",
+      `it requires the bubblewrap sandbox, which doesn't work here. ${suggestIsolation()}`,
     );
 }
 

@@ -1,3 +1,4 @@
+import { suggestIsolationBriefly } from '../../grader/hosting.ts';
 import { hasProgram, hostSearchPath, isolatedSearchPath } from '../runtime/images/has-program.ts';
 import { formatInstallCommand } from '../runtime/images/install-command.ts';
 import type { ConformanceArea, ConformanceCheck } from './conformance-check.ts';
@@ -47,7 +48,7 @@ function getSkipReason(
   host: HostCapabilities,
 ): string | undefined {
   if (needs.includes('isolation') && !host.hasIsolation)
-    return 'Pods need their own files, users and network, which requires bubblewrap on Linux. Run `npx course doctor` for details.';
+    return `Pods need their own files, users and network, which requires bubblewrap. ${suggestIsolationBriefly()}`;
   const program = needs.find((each) => each !== 'isolation' && !host.hasProgram(each));
   if (!program || program === 'isolation') return undefined;
   return `Pods need the ${program} command. Install it with: ${formatInstallCommand({ apt: debianPackages[program] })}`;

@@ -106,7 +106,7 @@ async function startWithLock(
     pinned: parts.pinned ?? [],
     runFolder,
     ...(!isolation.isAvailable && {
-      remark: `${isolation.description} For details, run \`npx course doctor\`.`,
+      remark: `${isolation.description} ${isolation.advice}`,
     }),
     apiserver: cluster.web.port,
     etcd: cluster.etcd.endpoints,

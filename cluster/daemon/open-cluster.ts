@@ -142,6 +142,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
         network,
         machine: describeHost(),
         hasUnconfinedPods: !findIsolation().isAvailable,
+        isolationAdvice: findIsolation().advice,
         access: {
           tokens: { [user.token]: { name: user.name, groups: [] } },
           authorities: [certificates.authority, certificates.signer.certificate],

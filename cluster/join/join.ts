@@ -1,6 +1,6 @@
 import { ApiError } from 'course/kit';
 import type { Exercise } from '../../exercises/index.ts';
-import { getSandboxReport } from '../../grader/hosting.ts';
+import { getSandboxReport, suggestIsolation } from '../../grader/hosting.ts';
 import { component } from '../kubernetes/components/scheduler/component.ts';
 import { LearnerFileCache } from '../supervisor/learner-file-cache.ts';
 import { type WatchPartsOptions, watchParts } from '../supervisor/saves/watch-parts.ts';
@@ -152,7 +152,8 @@ function openScheduler({ catalog, root, print, ...options }: JoinOptions, dispat
       })
     : undefined;
   print(messages.parts(joinedParts, learnerIds));
-  if (root && getSandboxReport().strength !== 'bubblewrap') print(messages.weakSandbox);
+  if (root && getSandboxReport().strength !== 'bubblewrap')
+    print(messages.weakSandbox(suggestIsolation()));
   print(messages.waiting(schedulerName));
   return { scheduler, close: async () => partWatcher?.stop() };
 }

@@ -9,10 +9,8 @@ export const messages = {
     `Your scheduler can't join ${server}: ${describeError(error)}`,
   parts: (all: readonly string[], own: readonly string[]) =>
     `Your files: ${listParts(own)}\nReference solutions: ${listParts(all.filter((id) => !own.includes(id)))}`,
-  weakSandbox: [
-    'Your files are running without bubblewrap. The course checks every call they make, but code that escapes its process could read your kubeconfig and use the network. Only join with files you trust.',
-    'To see how to get bubblewrap, run: npx course doctor',
-  ].join('\n'),
+  weakSandbox: (advice: string) =>
+    `Your files are running without bubblewrap. The course checks every call they make, but code that escapes its process could read your kubeconfig and use the network. Only join with files you trust.\n${advice}`,
   waiting: (schedulerName: string) =>
     `Waiting for Pods with schedulerName: ${schedulerName}. Press Ctrl+C to stop.`,
   disconnected: 'Your scheduler has disconnected. Its Pods stay on their nodes.',

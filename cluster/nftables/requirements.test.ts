@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { describeNamespaceFailure, findPrograms } from './requirements.ts';
 
 it.each([
-  ['darwin', 'Linux virtual machine'],
+  ['darwin', 'dev container'],
   ['win32', 'wsl --install'],
   ['linux', 'sudo apt-get install nftables iproute2 util-linux'],
 ] as const)('says what to install on %s', (platform, advice) => {

@@ -1,8 +1,8 @@
 // What a machine needs to load rules into its kernel, and what to tell the user if it's missing.
 import { existsSync, readFileSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
+import { suggestIsolation } from '../../grader/hosting.ts';
 import { MachineFault } from '../../grader/index.ts';
-import { installWslAdvice } from '../../platform/index.ts';
 import { formatList } from '../../text/words.ts';
 
 const packages = { nft: 'nftables', ip: 'iproute2', unshare: 'util-linux' } as const;
@@ -17,7 +17,7 @@ export function findPrograms(
   if (platform !== 'linux')
     throw new MachineFault(
       "nftables is part of the Linux kernel, and this computer isn't running Linux.",
-      platform === 'win32' ? installWslAdvice : 'Run the course in a Linux virtual machine.',
+      suggestIsolation(platform),
     );
   const names = Object.keys(packages) as Program[];
   const directories = searchPath.split(':').filter(isAbsolute);

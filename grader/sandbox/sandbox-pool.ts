@@ -1,8 +1,9 @@
+import { lowerFirst } from '../../text/words.ts';
 import type { Duplex } from 'node:stream';
 import type { SandboxStrength } from './command.ts';
 import { type SandboxProcess, startSandbox } from './sandbox-process.ts';
 import { getSandboxProgram } from './sandbox-program.ts';
-import { getSandboxReport, guessStrength, hasProbed } from './strength.ts';
+import { getSandboxReport, guessStrength, hasProbed, suggestIsolation } from './strength.ts';
 
 /**
  * `required`: bubblewrap or fail. `auto`: the strongest sandbox available. `none`: a plain child
@@ -72,7 +73,7 @@ export class SandboxPool {
     if (this.closed) throw new NoSandboxError('the grader is closed');
     if (!this.satisfiesPolicy())
       throw new NoSandboxError(
-        `a sandbox is required, but ${lowerFirst(getSandboxReport().meaning)} ${getSandboxReport().advice ?? ''}`.trim(),
+        `a sandbox is required, but ${lowerFirst(getSandboxReport().meaning)} ${suggestIsolation()}`,
       );
     const sandbox = this.takeIdle(owner) ?? this.takeFresh();
     this.fileCounts.set(sandbox, (this.fileCounts.get(sandbox) ?? 0) + 1);
@@ -160,8 +161,4 @@ export class SandboxPool {
     this.running.add(sandbox);
     return sandbox;
   }
-}
-
-function lowerFirst(text: string): string {
-  return text[0]!.toLowerCase() + text.slice(1);
 }

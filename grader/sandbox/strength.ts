@@ -3,6 +3,8 @@
 // child process).
 import { existsSync, readFileSync } from 'node:fs';
 import { isWindows } from '../../platform/index.ts';
+import { t } from '../../text/messages.ts';
+import { lowerFirst } from '../../text/words.ts';
 import { type SandboxStrength, switchToOldFlags } from './command.ts';
 import { findOnPath, hasSetpriv, isNodeWorldExecutable, isRoot } from './host.ts';
 import { probeSandbox } from './probe-sandbox.ts';
@@ -13,7 +15,7 @@ export interface SandboxReport {
   readonly strength: SandboxStrength;
   /** One sentence on what was found and what it means. */
   readonly meaning: string;
-  /** How to get a stronger sandbox, or null if there is nothing to gain. */
+  /** What would get bubblewrap working on Linux, or null. Messages use `suggestIsolation`. */
   readonly advice: string | null;
 }
 
@@ -26,6 +28,29 @@ let cachedReport: SandboxReport | undefined;
 export function getSandboxReport(): SandboxReport {
   cachedReport ??= probe();
   return cachedReport;
+}
+
+/**
+ * Tells the user how to get isolated Pods, NetworkPolicies, real images and sandboxed grading on a
+ * computer that lacks them. It may end with a command to copy, so put it last on its line.
+ */
+export function suggestIsolation(platform: NodeJS.Platform = process.platform): string {
+  if (platform === 'win32')
+    return t(
+      'In PowerShell, run: wsl --install. Then open Ubuntu and install Node and the course there.',
+    );
+  if (platform !== 'linux')
+    return t("Use the course's dev container, which runs Linux: see docs/container.md.");
+  // If the sandbox works, then only the namespaces that a Pod nests inside it are forbidden.
+  const advice = getSandboxReport().advice ?? getNamespaceAdvice();
+  return t('To get bubblewrap working, {advice}', { advice });
+}
+
+/** The same advice for text that's wrapped, where a long command couldn't be copied. */
+export function suggestIsolationBriefly(): string {
+  return process.platform === 'linux'
+    ? t('To get bubblewrap working, follow the advice of `npx course doctor`.')
+    : suggestIsolation();
 }
 
 /** Returns whether this process has run the probe yet. */
@@ -52,7 +77,7 @@ function probe(): SandboxReport {
   const likely = guessStrength();
   const error = likely === 'bubblewrap' ? probeBubblewrap() : null;
   if (likely === 'bubblewrap' && error === null) return bubblewrapReport;
-  if (isWindows) return describeProcessSandbox('the sandbox requires WSL on Windows', useWsl);
+  if (isWindows) return describeProcessSandbox('the sandbox requires WSL on Windows', null);
   if (process.platform !== 'linux')
     return describeProcessSandbox(`bubblewrap isn't available on ${process.platform}`, null);
   if (isRoot() && !isNodeWorldExecutable())
@@ -72,11 +97,11 @@ function probeBubblewrap(): string | null {
 /** Derives the reason and a fix from bubblewrap's error output. */
 function explainBubblewrapError(output: string): [why: string, advice: string] {
   const startError = findStartError();
-  if (startError) return [startError.what, startError.fix];
+  if (startError) return [startError.what, lowerFirst(startError.fix)];
   if (/No space left/.test(output))
     return [
       `the kernel's limit on namespaces has been reached (${output})`,
-      'raise the limit: sudo sysctl user.max_user_namespaces=15000',
+      'raise the limit on namespaces: sudo sysctl user.max_user_namespaces=15000',
     ];
   if (/namespace|uid map|gid map|loopback|not permitted|permission denied/i.test(output))
     return [
@@ -119,7 +144,6 @@ export function getNamespaceAdvice(path = ubuntuSysctl, output = ''): string {
   return `configure AppArmor to let bubblewrap and its child processes create namespaces: ${disable}echo 'abi <abi/4.0>, profile bwrap /usr/bin/bwrap flags=(unconfined) { userns, }' | sudo tee /etc/apparmor.d/bwrap && sudo apparmor_parser -r /etc/apparmor.d/bwrap`;
 }
 
-const useWsl = 'run the course in WSL. To install it from PowerShell: wsl --install';
 const noBubblewrap = 'bubblewrap is not installed';
 const installBubblewrap =
   "install it: sudo apt-get install bubblewrap, or use your distribution's package manager";
@@ -127,7 +151,7 @@ const nodeIsRootOnly = 'the course is running as root, and only root can run thi
 const installNodeForAll = 'install Node where all users can run it, such as /usr/local';
 const noSetpriv =
   'the course is running as root, and setpriv, which is needed to switch users, is missing';
-const installSetpriv = 'install it: sudo apt-get install util-linux';
+const installSetpriv = 'install setpriv: sudo apt-get install util-linux';
 
 const bubblewrapReport: SandboxReport = {
   strength: 'bubblewrap',

@@ -1,5 +1,5 @@
 // Advice for Windows users, in place of the Linux and macOS commands.
-import { installWslAdvice, quoteWindowsArg } from './windows.ts';
+import { quoteWindowsArg } from './windows.ts';
 
 export const windowsAdvice = {
   editor: 'Set your editor with setx EDITOR code, then open a new terminal.',
@@ -14,5 +14,4 @@ export const windowsClusterFinding = {
   name: 'cluster',
   state: 'note',
   found: 'requires WSL. Lessons, exercises, debug and hand-in work without it',
-  advice: installWslAdvice,
 } as const;

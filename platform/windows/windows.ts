@@ -1,10 +1,6 @@
 /** True on native Windows. WSL counts as Linux. */
 export const isWindows: boolean = process.platform === 'win32';
 
-/** Advice for any feature that requires Linux. */
-export const installWslAdvice =
-  'In PowerShell, run: wsl --install. Then open Ubuntu and install Node and the course there.';
-
 /**
  * Quotes an argument for both PowerShell and the Command Prompt, which only supports double quotes.
  * Windows paths can't contain them, so nothing needs escaping.

@@ -1,5 +1,8 @@
 import { ClassInputError } from '../../../classroom/index.ts';
-import { getSandboxReport, verifyCompiler } from '../../../grader/index.ts';
+import { getSandboxReport, suggestIsolation, verifyCompiler } from '../../../grader/index.ts';
+
+const weakerSandboxOffer =
+  'Or accept weaker isolation with --sandbox auto. It blocks plain file reads, writes and child processes, but a submission that escapes its JavaScript realm could still use the network, send signals and read SQLite files.';
 
 /**
  * Checks up front what would make every grading fail. Throws ClassInputError if bubblewrap isn't
@@ -7,10 +10,10 @@ import { getSandboxReport, verifyCompiler } from '../../../grader/index.ts';
  */
 export async function requireGrader(sandbox: 'required' | 'auto'): Promise<void> {
   await verifyCompiler();
-  const { strength, meaning, advice } = await getSandboxReport();
+  const { strength, meaning } = await getSandboxReport();
   if (sandbox === 'auto' || strength === 'bubblewrap') return;
   throw new ClassInputError(
     `Grading a class requires the bubblewrap sandbox. ${meaning}`,
-    `${advice ? `Either ${advice}; or accept` : 'Accept'} weaker isolation with --sandbox auto, which lets a submission read any file that you can.`,
+    `${await suggestIsolation()}\n${weakerSandboxOffer}`,
   );
 }

@@ -10,8 +10,8 @@ it.each([
   expect(instructions).toContain('conda-forge');
 });
 
-it('suggests a virtual machine instead of a download on macOS', () => {
+it('suggests the dev container instead of a download on macOS', () => {
   const instructions = getInstallInstructions({ platform: 'darwin', arch: 'arm64' });
   expect(instructions).not.toContain('dl.k8s.io');
-  expect(instructions).toContain('virtual machine');
+  expect(instructions).toContain('dev container');
 });

@@ -1,4 +1,8 @@
-import { type RealApiserver, startRealApiserver } from '../../../cluster/index.ts';
+import {
+  type RealApiserver,
+  startRealApiserver,
+  suggestIsolation,
+} from '../../../cluster/index.ts';
 import { quotePath } from '../../../learner/index.ts';
 import { UsageError } from '../../../platform/index.ts';
 import { printText } from '../../terminal.ts';
@@ -36,7 +40,7 @@ export function getInstallInstructions({
 }: Pick<NodeJS.Process, 'platform' | 'arch'>): string {
   if (platform !== 'linux')
     return `Kubernetes only releases this program for Linux.
-Run the course in a Linux virtual machine, for example with Lima.
+${suggestIsolation(platform)}
 Or continue without it: \`npx course cluster join\` connects your scheduler to a kind or minikube cluster.`;
   const goArch = { x64: 'amd64', ppc64: 'ppc64le' }[arch as string] ?? arch;
   return `Download it from the Kubernetes project:

@@ -29,7 +29,7 @@ export function formatClusterStarted(
   const notes = parts.flatMap(({ exercise, note }) => (note ? [`${exercise}: ${note}\n`] : []));
   if (!isolation.isAvailable)
     notes.push(
-      `${isolation.description}\n${t('kubectl will warn you when this matters. For details, run `npx course doctor`.')}\n`,
+      `${isolation.description}\n${t('kubectl will warn you when this matters.')}\n${isolation.advice}\n`,
     );
   const nextSteps = kubectlHint
     ? [

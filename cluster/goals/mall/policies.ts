@@ -1,6 +1,7 @@
 // Stage 3: the learner must correct two NetworkPolicies. The check queries the network plugin, so
 // its verdict is the same on a computer that can't enforce policies.
 import type { Service } from 'course/kit';
+import { suggestIsolationBriefly } from '../../../grader/hosting.ts';
 import { joinSentences, t } from '../../../text/messages.ts';
 import { enforcesNetworkPolicies } from '../../runtime/network/firewall.ts';
 import type { Decisions } from '../engine/decisions.ts';
@@ -42,6 +43,7 @@ export function addEnforcementNote(problem: string): string {
   return joinSentences([
     problem,
     t("Without bubblewrap, policies don't block real traffic, so `curl` won't show this."),
+    suggestIsolationBriefly(),
   ]);
 }
 

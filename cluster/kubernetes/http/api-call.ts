@@ -25,6 +25,8 @@ export interface ApiCall {
   readonly health: () => Health;
   /** Whether Pods run as ordinary host processes, without isolation. */
   readonly hasUnconfinedPods: boolean;
+  /** How to get isolated Pods on this computer. Null if they are. */
+  readonly isolationAdvice: string | null;
   readonly findLoadedImage: LoadedImages['find'];
   readonly writeOptions: WriteOptions;
   /** Sends warnings to the client, whether or not the call succeeds. */

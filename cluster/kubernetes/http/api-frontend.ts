@@ -9,7 +9,7 @@ import { allHealthy, type Health, handleHealthCheck } from './health/health-chec
 import { handleNonResourcePath } from './non-resource-paths.ts';
 import { isApply } from './objects/apply-object.ts';
 import { negotiateFormat } from './objects/response-format.ts';
-import { getUnconfinedExecWarnings } from './objects/unconfined-pods.ts';
+import { addAdvice, getUnconfinedExecWarnings } from './objects/unconfined-pods.ts';
 import { readSelectors } from './options/read-selectors.ts';
 import { readWriteOptions } from './options/read-write-options.ts';
 import { validateWriteOptions } from './options/write-options.ts';
@@ -39,6 +39,7 @@ export interface ApiFrontendOptions {
    * Whether Pods run as ordinary host processes, without isolation. Clients get a warning about it.
    */
   readonly hasUnconfinedPods?: boolean;
+  readonly isolationAdvice?: ApiCall['isolationAdvice'];
   readonly findLoadedImage?: ApiCall['findLoadedImage'];
   /** Returns the body of `/metrics`. If undefined, that path doesn't exist. */
   readonly scrape?: () => string;
@@ -107,7 +108,7 @@ export class ApiFrontend {
       onRequest({ info, user, status: response.status });
       const execWarnings =
         this.#options.hasUnconfinedPods && info.resource === 'pods' && !info.subresource
-          ? getUnconfinedExecWarnings(request)
+          ? addAdvice(getUnconfinedExecWarnings(request), this.#options.isolationAdvice)
           : [];
       return finish(info, addWarnings(response, [...this.#takeWarnings(), ...execWarnings]));
     } catch (error) {
@@ -151,6 +152,7 @@ export class ApiFrontend {
       metrics = noMetrics,
       health = () => allHealthy,
       hasUnconfinedPods = false,
+      isolationAdvice = null,
       findLoadedImage = () => undefined,
     } = this.#options;
     const resource = findResource(info, apiserver);
@@ -169,6 +171,7 @@ export class ApiFrontend {
       metrics,
       health,
       hasUnconfinedPods,
+      isolationAdvice,
       findLoadedImage,
       writeOptions,
       warn: (texts) => this.#warnings.push(...texts),

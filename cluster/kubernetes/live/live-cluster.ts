@@ -68,6 +68,8 @@ export interface LiveClusterOptions {
   readonly machine: MachineDescription;
   /** True if Pods run as ordinary, unsandboxed processes. */
   readonly hasUnconfinedPods?: boolean;
+  /** How to get isolated Pods on this computer. */
+  readonly isolationAdvice?: string | null;
   /**
    * The exercises that use the learner's file instead of the reference solution. Defaults to none.
    */
@@ -174,6 +176,7 @@ export class LiveCluster {
       scrape: () => this.#prometheus.text(),
       dumpRequests: (url): string => dumpRequests(dispatcher.waiting, url),
       hasUnconfinedPods: options.hasUnconfinedPods ?? false,
+      isolationAdvice: options.isolationAdvice ?? null,
       findLoadedImage: this.#loadedImages.find,
       health: () =>
         getControlPlaneHealth(

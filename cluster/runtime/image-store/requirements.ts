@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { suggestIsolation } from '../../../grader/hosting.ts';
 import { t } from '../../../text/messages.ts';
 import { hasProgram } from '../images/has-program.ts';
 import { findIsolation } from '../isolation/find-isolation.ts';
@@ -20,17 +21,17 @@ export interface MissingRequirement {
 
 /** Returns undefined if this computer can run loaded images. */
 export function explainWhyImagesCannotRun(): MissingRequirement | undefined {
-  if (process.platform !== 'linux' || !(process.arch in architectures))
+  if (process.platform !== 'linux')
+    return { message: t('Real images need Linux.'), fix: suggestIsolation() };
+  if (!(process.arch in architectures))
     return {
       message: t('Real images need Linux on an x86-64 or ARM64 processor.'),
-      fix: t(
-        'Run the course in a Linux virtual machine, such as Lima on macOS or WSL 2 on Windows. The supplied images, such as nginx and busybox, work here too.',
-      ),
+      fix: t('Use the supplied images, such as nginx and busybox.'),
     };
   if (!findIsolation().isAvailable)
     return {
       message: t("Real images need bubblewrap, which isn't installed or doesn't work here."),
-      fix: t('To see how to get it working, run: npx course doctor'),
+      fix: suggestIsolation(),
     };
   if (!canMountHostFolders())
     return {

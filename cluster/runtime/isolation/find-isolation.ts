@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { getNamespaceAdvice, getSandboxReport, isRoot } from '../../../grader/hosting.ts';
+import { getSandboxReport, isRoot, suggestIsolation } from '../../../grader/hosting.ts';
 import { wrapInBubblewrap } from './pod-command.ts';
 
 /** Whether this host can give each Pod its own network and file system. */
@@ -7,7 +7,7 @@ export interface Isolation {
   readonly isAvailable: boolean;
   /** An explanation for the user. */
   readonly description: string;
-  /** How to enable isolation. Null if it already works or isn't possible. */
+  /** How to enable isolation. Null if it already works. */
   readonly advice: string | null;
 }
 
@@ -28,17 +28,16 @@ function probeIsolation(): Isolation {
     const description = 'bubblewrap gives each Pod its own network and files.';
     return { isAvailable: true, description, advice: null };
   }
-  if (!isLinux) return notIsolated('bubblewrap needs Linux', null);
-  const { strength, advice } = getSandboxReport();
-  return strength === 'bubblewrap'
-    ? notIsolated("bubblewrap can't be nested on this computer", getNamespaceAdvice())
-    : notIsolated("bubblewrap doesn't work here", advice);
+  if (!isLinux) return notIsolated('bubblewrap needs Linux');
+  return getSandboxReport().strength === 'bubblewrap'
+    ? notIsolated("bubblewrap can't be nested on this computer")
+    : notIsolated("bubblewrap doesn't work here");
 }
 
-function notIsolated(reason: string, advice: string | null): Isolation {
+function notIsolated(reason: string): Isolation {
   const processKind = isRoot() ? 'root processes' : 'ordinary processes';
   const description = `Pods aren't isolated, because ${reason}. They run as ${processKind} that share this computer's network and files.`;
-  return { isAvailable: false, description, advice };
+  return { isAvailable: false, description, advice: suggestIsolation() };
 }
 
 function canStart([program, ...args]: readonly string[]): boolean {

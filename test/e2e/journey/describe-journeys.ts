@@ -154,6 +154,10 @@ function defineSteps(profile: HostProfile): void {
     const findingsJson = JSON.stringify(findings);
     expect(findingsJson).toContain(`ms in the \\"${profile.sandbox ?? ''}`);
     expect(findingsJson).toContain('a Pod started and responded');
+    if (profile.sandbox !== 'process') return;
+    const advice = expect.stringContaining(profile.isMac ? 'dev container' : 'sudo ');
+    for (const name of ['sandbox', 'pods', 'images'])
+      expect(findings).toContainEqual(expect.objectContaining({ name, advice }));
   });
 
   step('a debugger stops at a breakpoint', async (terminal) => {

@@ -10,6 +10,7 @@ import {
   plural,
   t,
 } from '../../../../text/messages.ts';
+import { suggestForUnavailableGoals } from '../goal/prerequisites.ts';
 import {
   formatNamespaceNote,
   formatShellBlock,
@@ -90,6 +91,7 @@ export function formatUnavailableGoals(leftOut: readonly UnavailableGoal[]): str
   );
   return [
     t("Left out because they can't run on this computer: {goals}.", { goals: joinItems(names) }),
+    ...suggestForUnavailableGoals(leftOut.flatMap(({ lacks }) => lacks)),
   ];
 }
 

@@ -11,7 +11,7 @@ import {
   truncateAtWord,
 } from '../../../../text/index.ts';
 import { joinItems, joinSentences, msg, t } from '../../../../text/messages.ts';
-import { formatNeeds } from './prerequisites.ts';
+import { formatNeeds, suggestForUnavailableGoals } from './prerequisites.ts';
 import { renderMarkdown } from './wording.ts';
 
 /** The learner's progress and machine, which personalize the list. */
@@ -56,6 +56,7 @@ export function formatGoalList(
     style,
   );
   const footer = [
+    ...suggestForUnavailableGoals(goals.flatMap((goal) => getUnmetNeeds(goal, player))),
     ...(domain === undefined ? [] : [formatDomainWeight(domain)]),
     ...(domain === undefined && topic === undefined ? describeFilters(goals) : []),
     ...introduceOutages(goals, player),

@@ -3,6 +3,8 @@ import {
   findIsolation,
   type Goal,
   type GoalNeed,
+  suggestIsolation,
+  suggestIsolationBriefly,
 } from '../../../../cluster/index.ts';
 import { UsageError } from '../../../../platform/index.ts';
 import { joinSentences, joinWithAnd, t } from '../../../../text/messages.ts';
@@ -17,8 +19,7 @@ interface Prerequisite {
 const prerequisites: Record<GoalNeed, Prerequisite> = {
   bubblewrap: {
     isMet: () => findIsolation().isAvailable,
-    advice: () =>
-      t('bubblewrap only works on Linux. Run `npx course doctor` to see how to get it.'),
+    advice: suggestIsolation,
   },
   helm: {
     isMet: () => isInstalled('helm'),
@@ -53,6 +54,13 @@ export function formatNeeds(needs: readonly GoalNeed[]): string {
   return joinWithAnd(
     needs.map((need) => (need === 'images' ? t('support for real images') : need)),
   );
+}
+
+/** Follows a list of unavailable goals with the way to get bubblewrap or real images, if needed. */
+export function suggestForUnavailableGoals(needs: readonly string[]): string[] {
+  if (needs.includes('bubblewrap')) return [suggestIsolationBriefly()];
+  if (!needs.includes('images')) return [];
+  return [findIsolation().isAvailable ? prerequisites.images.advice() : suggestIsolationBriefly()];
 }
 
 /** Throws UsageError if this machine is missing any of the goal's prerequisites. */

@@ -1,5 +1,6 @@
 // Lets checks run commands and read files and logs in running containers. Requires real machines.
 import type { Pod, Stored } from 'course/kit';
+import { suggestIsolationBriefly } from '../../../../grader/hosting.ts';
 import { t } from '../../../../text/messages.ts';
 import type { ContainerResponse, GoalCluster } from '../goal-cluster.ts';
 import { CannotTestError } from './cannot-test.ts';
@@ -34,10 +35,10 @@ export async function runConfined(
 ): Promise<ContainerResponse> {
   if (!(await runInContainer(cluster, target, ':')).isConfined)
     throw new CannotTestError(
-      t(
-        "The check can't test {subject} without bubblewrap. `npx course doctor` explains how to install it.",
-        { subject },
-      ),
+      t("The check can't test {subject} without bubblewrap. {advice}", {
+        subject,
+        advice: suggestIsolationBriefly(),
+      }),
     );
   return runInContainer(cluster, target, script);
 }

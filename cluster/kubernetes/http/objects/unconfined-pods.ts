@@ -9,7 +9,12 @@ const unsandboxedExplanation =
 
 /** Sent with every write of a NetworkPolicy. */
 export const unenforcedPolicyWarning =
-  'this NetworkPolicy blocks no traffic, because bubblewrap is missing or broken on this computer (see `npx course doctor`)';
+  'this NetworkPolicy blocks no traffic, because bubblewrap is missing or broken on this computer';
+
+/** Follows any warnings with how to get isolated Pods on this computer. */
+export function addAdvice(warnings: string[], advice?: string | null): string[] {
+  return advice && warnings.length > 0 ? [...warnings, advice] : warnings;
+}
 
 /** Paths of the Pod spec fields that only work if the Pod has its own file system and users. */
 const fieldsNeedingIsolation = [

@@ -12,6 +12,7 @@ beforeEach(() => {
   front = new ApiFrontend(new TestCluster(parts, testAccess).cluster.apiserver, {
     onRequest() {},
     hasUnconfinedPods: true,
+    isolationAdvice: 'Use the dev container.',
   });
 });
 
@@ -96,7 +97,9 @@ it.each([
 it("warns about a NetworkPolicy when Pods aren't sandboxed", () => {
   const url = '/apis/networking.k8s.io/v1/namespaces/default/networkpolicies';
   const policy = { metadata: { name: 'deny' }, spec: { podSelector: {} } };
-  expect(warningsOf('POST', url, 'json', policy)).toMatch(/blocks no traffic.*bubblewrap/);
+  expect(warningsOf('POST', url, 'json', policy)).toMatch(
+    /blocks no traffic.*bubblewrap.*dev container/,
+  );
 });
 
 it('warns about an object that no component acts on', () => {

@@ -8,7 +8,7 @@ import { getFsGroupWarnings } from './fs-group-warnings.ts';
 import { findIgnoredFields } from './ignored-fields.ts';
 import { getIngressClassWarnings } from './ingress-class-warnings.ts';
 import { getSubstituteWarnings } from './substitute-warnings.ts';
-import { getUnconfinedPodWarnings, unenforcedPolicyWarning } from './unconfined-pods.ts';
+import { addAdvice, getUnconfinedPodWarnings, unenforcedPolicyWarning } from './unconfined-pods.ts';
 
 /** Resources that a real cluster acts on, but this one only stores. */
 const inertResources: readonly string[] = [
@@ -27,13 +27,13 @@ export function getUnsupportedWarnings(
   object: Unstructured,
   before?: Unstructured,
 ): string[] {
-  const { resource, info, hasUnconfinedPods } = call;
+  const { resource, info, hasUnconfinedPods, isolationAdvice } = call;
   if (resource.definition || info.subresource) return [];
   if (!before && resource.resource === 'storageclasses') return getProvisionerWarnings(object);
   if (!before && inertResources.includes(resource.resource))
     return [`this cluster stores ${resource.kind} objects, but no component acts on them`];
   if (hasUnconfinedPods && resource.resource === 'networkpolicies')
-    return [unenforcedPolicyWarning];
+    return addAdvice([unenforcedPolicyWarning], isolationAdvice);
   const ignored = findIgnoredFields(resource.resource, object, before);
   const isLoaded = (image: string) => call.findLoadedImage(info.namespace, image) !== undefined;
   const addonWarnings = getAddonWarnings(resource.resource, object);
@@ -46,11 +46,9 @@ export function getUnsupportedWarnings(
     ...(resource.resource === 'ingresses' ? getIngressClassWarnings(call, object, before) : []),
     ...(ignored.length > 0 ? [`this cluster ignores ${ignored.join(', ')}`] : []),
     ...getVolumeTypeWarnings(resource.resource, object, before),
-    ...(hasUnconfinedPods ? getUnconfinedPodWarnings : getFsGroupWarnings)(
-      resource.resource,
-      object,
-      before,
-    ),
+    ...(hasUnconfinedPods
+      ? addAdvice(getUnconfinedPodWarnings(resource.resource, object, before), isolationAdvice)
+      : getFsGroupWarnings(resource.resource, object, before)),
   ];
 }
 
