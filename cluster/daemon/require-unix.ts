@@ -1,6 +1,6 @@
-import { suggestIsolation } from '../../grader/hosting.ts';
 import { MachineFault } from '../../grader/index.ts';
 import { isWindows } from '../../platform/index.ts';
+import { findIsolation } from '../runtime/isolation/find-isolation.ts';
 
 /**
  * Throws MachineFault on Windows, which lacks the sockets and signals that the daemon and Pods
@@ -10,6 +10,6 @@ export function requireUnix(): void {
   if (isWindows)
     throw new MachineFault(
       'On Windows, the cluster needs WSL. Lessons and exercises work without it.',
-      suggestIsolation(),
+      findIsolation().advice!,
     );
 }
