@@ -29,7 +29,7 @@ export function formatClusterStarted(
   const notes = parts.flatMap(({ exercise, note }) => (note ? [`${exercise}: ${note}\n`] : []));
   if (!isolation.isAvailable)
     notes.push(
-      `${isolation.description}\n${t("A manifest's own commands only run if you agree. For details: npx course doctor")}\n`,
+      `${isolation.description}\n${t("A manifest's own commands only run if you agree.")}\n${isolation.advice}\n`,
     );
   const nextSteps = kubectlHint
     ? [
