@@ -1,5 +1,5 @@
-import { lowerFirst } from '../../text/words.ts';
 import type { Duplex } from 'node:stream';
+import { lowerFirst } from '../../text/words.ts';
 import type { SandboxStrength } from './command.ts';
 import { type SandboxProcess, startSandbox } from './sandbox-process.ts';
 import { getSandboxProgram } from './sandbox-program.ts';
