@@ -10,8 +10,9 @@ import {
   type Stored,
 } from 'course/kit';
 import { getUnschedulableMessage } from '#kubernetes-logic';
+import { suggestIsolationBriefly } from '../../../../grader/hosting.ts';
 import { quoteShellArg } from '../../../../platform/index.ts';
-import { t } from '../../../../text/messages.ts';
+import { joinSentences, t } from '../../../../text/messages.ts';
 import type { GoalCluster } from '../goal-cluster.ts';
 import { idleCommand } from '../goal-scripts.ts';
 import { cacheTrial } from './cache-trial.ts';
@@ -195,10 +196,13 @@ async function copyStaleFiles(
     if (read.exitCode !== 0) continue;
     if (!read.isConfined && !path.startsWith('$POD_FILES'))
       throw new CannotTestError(
-        t(
-          "The check can't test a probe that reads `{path}`: without bubblewrap, that's a file on your computer.",
-          { path },
-        ),
+        joinSentences([
+          t(
+            "The check can't test a probe that reads `{path}`: without bubblewrap, that's a file on your computer.",
+            { path },
+          ),
+          suggestIsolationBriefly(),
+        ]),
       );
     const write = `mkdir -p "$(dirname "$f")"; echo '${read.output}' | base64 -d > "$f"`;
     await runInContainer(
