@@ -1,6 +1,14 @@
 // Follows docs/pipelines.md, taking each command from the page.
 import { spawnSync } from 'node:child_process';
-import { chmodSync, cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -9,8 +17,12 @@ import { writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { getSandboxReport } from '../../../grader/index.ts';
+import { isRoot } from '../../../grader/sandbox/host.ts';
+import { reportSkipped } from '../../support/report-skipped.ts';
 
 const hasBubblewrap = (await getSandboxReport()).strength === 'bubblewrap';
+const canIsolate = process.platform === 'linux' && (isRoot() || hasBubblewrap);
+if (!canIsolate) reportSkipped('the Gradescope recipe, because it needs root or bubblewrap');
 const manual = readFileSync(join(courseRoot, 'docs/pipelines.md'), 'utf8');
 const root = mkdtempSync(join(tmpdir(), 'recipes-'));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -66,7 +78,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-describe.skipIf(process.platform !== 'linux')('the Gradescope recipe', () => {
+describe.skipIf(!canIsolate)('the Gradescope recipe', () => {
   const env = {
     AUTOGRADER_ROOT: join(root, 'image'),
     COURSE: join(root, 'opt/course/node_modules/.bin/course'),
@@ -80,11 +92,18 @@ describe.skipIf(process.platform !== 'linux')('the Gradescope recipe', () => {
     run('bash source/setup.sh; cp source/run_autograder .', 'image', env);
   }
 
-  function submit(dueDay: number, users: object[] = [ada]): { score: number; output: string } {
+  // Gradescope runs the script as root, without bubblewrap. Other users need bubblewrap instead.
+  const defaultPath = isRoot() ? '~/no-bubblewrap' : '$PATH';
+
+  function submit(
+    dueDay: number,
+    users: object[] = [ada],
+    path = defaultPath,
+  ): { score: number; output: string } {
     const metadata = { created_at: noon(19), assignment: { due_date: noon(dueDay) }, users };
     writeFiles(root, { 'image/submission_metadata.json': JSON.stringify(metadata) });
     run('unzip ../ada/hand-in-week-1.zip -d submission', 'image');
-    run('PATH=~/no-bubblewrap ./run_autograder', 'image', env);
+    run(`PATH=${path} ./run_autograder`, 'image', env);
     return JSON.parse(read('image/results/results.json'));
   }
 
@@ -122,6 +141,19 @@ describe.skipIf(process.platform !== 'linux')('the Gradescope recipe', () => {
     writeFiles(root, { [path!]: suite! });
     build({ ...week, answerKeys: 'keys' }, 'cp -r keys autograder/');
     expect(submit(20).score).toBe(6);
+  });
+
+  it("closes the autograder's files to other users", () => {
+    build(week);
+    expect(submit(20).score).toBe(10);
+    for (const path of ['source', 'submission', 'results', 'submission_metadata.json'])
+      expect(statSync(join(root, 'image', path)).mode & 0o077, path).toBe(0);
+  });
+
+  it.skipIf(isRoot())("refuses to run a student's code with its own permissions", () => {
+    build(week);
+    expect(() => submit(20, [ada], '~/no-bubblewrap')).toThrow('requires the bubblewrap sandbox');
+    expect(existsSync(join(root, 'image/results/results.json'))).toBe(false);
   });
 
   it('fails to build with a wrong or misnamed assignment', () => {
