@@ -1,12 +1,14 @@
+// @module-tag slow
+// This is an integration test because CI runs those as root, which can switch users.
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ClusterFolder } from '../../../cluster/daemon/cluster-folder.ts';
-import { getSandboxReport } from '../../../grader/sandbox/strength.ts';
-import { type ExposedPod, exposePod } from '../../support/expose-pod.ts';
-import { LiveWorkspace } from '../../support/live-workspace.ts';
-import { reportSkipped } from '../../support/report-skipped.ts';
+import { getSandboxReport } from '../../grader/sandbox/strength.ts';
+import { type ExposedPod, exposePod } from '../../test/support/expose-pod.ts';
+import { LiveWorkspace } from '../../test/support/live-workspace.ts';
+import { reportSkipped } from '../../test/support/report-skipped.ts';
+import { ClusterFolder } from './cluster-folder.ts';
 
 const isLinux = process.platform === 'linux';
 const canSwitchUser = isLinux && process.getuid!() === 0;
