@@ -212,11 +212,13 @@ describe('applyJsonPatch', () => {
       });
       const before = process.cpuUsage();
       for (let i = 0; i < 5; i++) applyJsonPatch({}, patch);
-      return process.cpuUsage(before).user;
+      const { user, system } = process.cpuUsage(before);
+      return user + system;
     };
-    cost(1000);
+    // The garbage collector and the compiler only ever add time, so the least is the truest.
+    const leastCost = (count: number) => Math.min(...Array.from({ length: 9 }, () => cost(count)));
     // Copying the document for each operation would make the ratio 64.
-    expect(cost(8000) / cost(1000)).toBeLessThan(32);
+    expect(leastCost(8000) / leastCost(1000)).toBeLessThan(32);
   });
 
   it("doesn't share added values with their copies or with the patch", () => {
