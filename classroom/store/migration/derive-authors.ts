@@ -28,7 +28,7 @@ export interface AuthorFacts {
 /** The subjects of the question about partners. This is what those releases wrote, so it never changes. */
 const partnerSubject = /^names in hand-ins$|: names$/;
 
-/** Stands in for the uploads of the releases that only recorded each student's last entry. */
+/** Derives uploads for the releases that only recorded each student's last entry. */
 export function listUnrecorded(learners: readonly StoredLearner[]): Possession[] {
   const submitted = learners.filter(({ entry, tree }) => entry !== null && tree !== null);
   const namesakes = groupBy(submitted, ({ entry }) => basename(entry!));
