@@ -1,6 +1,6 @@
-import { readdirSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { type ArchiveLimits, archiveLimits, Budget } from './budget.ts';
 import { extractLayer } from './extract-layer.ts';
@@ -74,3 +74,47 @@ it.skipIf(process.platform === 'win32')(
     expect(readdirSync('/dev/fd').length - before).toBeLessThan(50);
   },
 );
+
+describe('sparse files', () => {
+  const inHeader = (map: string, contents = 'abcde') => ({
+    contents,
+    pax: { 'GNU.sparse.name': 'var/disk', 'GNU.sparse.size': '9', 'GNU.sparse.map': map },
+  });
+  const inContents = (map: string, size = '9') => ({
+    contents: `${map.padEnd(512, '\0')}abcde`,
+    pax: { 'GNU.sparse.name': 'var/disk', 'GNU.sparse.realsize': size, 'GNU.sparse.major': '1' },
+  });
+  const map = '3\n1\n2\n5\n3\n9\n0\n';
+
+  it.each([
+    ['0.1', inHeader('1,2,5,3,9,0')],
+    ['1.0', inContents(map)],
+  ])('restores the name, holes and time of one in PAX format %s', async (_, entry) => {
+    const { entries, folder } = await extract({
+      'GNUSparseFile.0/disk': { ...entry, mode: 0o444 },
+    });
+    expect(entries.map(({ path }) => path)).toEqual(['/var/disk', '/var']);
+    expect(readdirSync(folder)).toEqual(['0']);
+    expect(readFileSync(join(folder, '0'), 'utf8')).toBe('\0ab\0\0cde\0');
+    expect(statSync(join(folder, '0')).mtimeMs).toBe(0);
+  });
+
+  it.each([
+    ['a region beyond its end', inHeader('8,5')],
+    ['a negative offset', inHeader('-1,5')],
+    ['too little data', inHeader('0,6')],
+    ['too much data', inHeader('0,4')],
+    ['half a region', inHeader('0,5,7')],
+    ['no map', { contents: 'abcde', pax: { 'GNU.sparse.size': '9' } }],
+    ['no count', inContents('x')],
+    ['a map that ends early', inContents('9\n0\n5\n')],
+    ['no size', inContents(map, 'x')],
+  ])('rejects one with %s', async (_, disk) => {
+    await expect(extract({ disk })).rejects.toThrow(/sparse file ".*disk" is damaged/);
+  });
+
+  it('counts the holes toward the limit on bytes', async () => {
+    const disk = inContents(map, '2000000');
+    await expect(extract({ disk }, { bytes: 1e6 })).rejects.toThrow('more than 1,000,000 bytes');
+  });
+});

@@ -5,6 +5,7 @@ import { t } from '../../../text/messages.ts';
 import { invalidArchiveError } from './archive-error.ts';
 import type { Budget } from './budget.ts';
 import { type Chunks, type FileRange, readTar, type TarHeader } from './read-tar.ts';
+import { sparseFileError, writeSparseFile } from './sparse-file.ts';
 
 /** One path in a layer. It's absolute and normalized, and its parents have entries too. */
 export type LayerEntry = { readonly path: string } & (
@@ -60,13 +61,13 @@ export async function extractLayer(
     onProgress(bytesRead);
   };
   await readTar(range, { signal, onData }, async (header, contents) => {
-    const path = toPath(header.name);
+    const path = toPath(header.pax?.['GNU.sparse.name'] ?? header.name);
     budget.spend('entries');
     budget.spend('pathBytes', path.length + (header.linkname?.length ?? 0));
     if (path === '/' || skippedTypes.includes(header.type!)) return;
     const entry = toEntry(path, header, entries, String(fileCount++));
     if (header.type === 'file' && entry.type === 'file')
-      await saveFile(join(folder, entry.file), header, contents);
+      await saveFile(join(folder, entry.file), header, contents, budget);
     entries.set(path, entry);
   });
   addParents(entries, budget);
@@ -75,12 +76,13 @@ export async function extractLayer(
 
 function toEntry(
   path: string,
-  { type, mode = 0, linkname, pax }: TarHeader,
+  { type, mode = 0, linkname }: TarHeader,
   earlier: ReadonlyMap<string, LayerEntry>,
   file: string,
 ): LayerEntry {
-  const isSparse = Object.keys(pax ?? {}).some((key) => key.startsWith('GNU.sparse'));
-  if (type === 'file' && !isSparse) return { path, type, file };
+  // Of the types that the parser doesn't know, only this one appears in layers.
+  if (type === null) throw sparseFileError(path);
+  if (type === 'file') return { path, type, file };
   // We have to be able to fill and delete the directory.
   if (type === 'directory') return { path, type, mode: (mode & 0o1777) | 0o700 };
   if (type === 'symlink' && linkname && isValidPath(linkname))
@@ -108,11 +110,18 @@ function isValidPath(path: string): boolean {
 }
 
 /** Drops the setuid and setgid bits. The owner can always read the file, as root could. */
-async function saveFile(path: string, header: TarHeader, contents: Chunks): Promise<void> {
-  const { mode = 0, mtime } = header;
+async function saveFile(
+  path: string,
+  header: TarHeader,
+  contents: Chunks,
+  budget: Budget,
+): Promise<void> {
+  const { mode = 0, mtime, pax } = header;
+  const isSparse = Object.keys(pax ?? {}).some((key) => key.startsWith('GNU.sparse'));
   const fd = openSync(path, 'wx');
   try {
-    for await (const chunk of contents) writeFileSync(fd, chunk);
+    if (isSparse) await writeSparseFile(path, header, contents, budget);
+    else for await (const chunk of contents) writeFileSync(fd, chunk);
     fchmodSync(fd, (mode & 0o777) | 0o400);
     // Python recompiles a module whose time differs from that in its cached bytecode.
     if (mtime && mtime.getTime() >= 0) futimesSync(fd, mtime, mtime);

@@ -3,6 +3,7 @@ import { createReadStream, createWriteStream, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import * as v from 'valibot';
+import { quoteShellArg, UsageError } from '../../../platform/index.ts';
 import { t } from '../../../text/messages.ts';
 import { invalidArchiveError } from './archive-error.ts';
 import { type ArchiveLimits, Budget } from './budget.ts';
@@ -10,6 +11,7 @@ import {
   type Chunks,
   decompress,
   type FileRange,
+  findUnreadableFormat,
   isCompressed,
   readRange,
   readTar,
@@ -94,6 +96,15 @@ export class ImageArchive {
 async function toPlainTar(path: string, options: OpenArchiveOptions): Promise<FileRange> {
   const { scratch, limits, signal, onProgress } = options;
   const file = toRange(statSync(path).isFile() ? path : await savePipe(path, options));
+  const format = findUnreadableFormat(file);
+  if (format)
+    throw new UsageError(
+      t("This archive is compressed with {format}, which the course can't read.", { format }),
+      t('To decompress and load it, run: {format} -dc {path} | npx course cluster load -', {
+        format,
+        path: path.startsWith('/dev/') ? 'FILE' : quoteShellArg(path),
+      }),
+    );
   if (!isCompressed(file)) return file;
   const copy = join(scratch, 'archive.tar');
   const budget = new Budget(limits);

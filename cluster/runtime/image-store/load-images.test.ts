@@ -200,6 +200,8 @@ describe('bad archives', () => {
   const withLayer = async (entries: TarEntries) =>
     toDockerFiles({ layers: [base, await packTar(entries)] }, ['bad']);
   const files = toDockerFiles(shop, ['shop:1']);
+  const xzStart = Buffer.from('fd377a585a000004e6d6b446', 'hex');
+  const bzip2Start = Buffer.from('BZh91AY&SY..');
   const configName = Object.keys(files).find((name) => /^\w{64}\.json$/.test(name));
   const withConfig = (config: object) => ({
     config: JSON.stringify({ ...JSON.parse(formatConfig(shop)), ...config }),
@@ -273,10 +275,13 @@ describe('bad archives', () => {
       () => withLayer({ out: { type: 'symlink', linkname: '/tmp' }, 'out/a/x': '' }),
       "a layer has /out/a, but /out isn't a directory",
     ],
+    ['an xz archive', () => xzStart, 'This archive is compressed with xz,'],
+    ['a bzip2 archive', () => bzip2Start, 'This archive is compressed with bzip2,'],
+    ['an xz layer', () => ({ ...files, '1/layer.tar': xzStart }), 'image is compressed with xz,'],
     [
-      'a sparse file',
-      () => withLayer({ x: { pax: { 'GNU.sparse.major': '1' } } }),
-      "images can't have",
+      'a bzip2 layer',
+      () => ({ ...files, '1/layer.tar': bzip2Start }),
+      'image is compressed with bzip2,',
     ],
   ])('rejects %s and stores nothing', async (_, create, message) => {
     const test = new TestStore();

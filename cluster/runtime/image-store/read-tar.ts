@@ -24,11 +24,16 @@ export interface ReadOptions {
 }
 
 /** A tar header, with the position of the entry's contents and its extended attributes. */
-export type TarHeader = Header & { readonly byteOffset: number; readonly pax?: object | null };
+export type TarHeader = Header & {
+  readonly byteOffset: number;
+  readonly pax?: Readonly<Record<string, string>> | null;
+};
 
 const chunkSize = 1024 * 1024;
 const gzipMagic = '1f8b';
 const zstdMagic = '28b52ffd';
+/** The compression formats that Node can't read, by the name of their program. */
+const unreadableFormats = { xz: /^fd377a585a00/, bzip2: /^425a683.314159265359/ };
 
 /** Calls `onEntry` for each entry of a tar file. It may leave an entry's contents unread. */
 export async function readTar(
@@ -87,7 +92,12 @@ export async function decompress(
 
 export function isCompressed(range: FileRange): boolean {
   const magic = readMagic(range);
-  return magic.startsWith(gzipMagic) || magic === zstdMagic;
+  return magic.startsWith(gzipMagic) || magic.startsWith(zstdMagic);
+}
+
+export function findUnreadableFormat(range: FileRange): string | undefined {
+  const magic = readMagic(range);
+  return Object.entries(unreadableFormats).find(([, pattern]) => pattern.test(magic))?.[0];
 }
 
 /** Reads a whole range into memory. */
@@ -103,13 +113,21 @@ export function readRange({ path, start, size }: FileRange): Buffer {
 }
 
 function readMagic(range: FileRange): string {
-  return readRange({ ...range, size: Math.min(range.size, 4) }).toString('hex');
+  return readRange({ ...range, size: Math.min(range.size, 10) }).toString('hex');
 }
 
 function createDecoders(range: FileRange): Transform[] {
   const magic = readMagic(range);
   if (magic.startsWith(gzipMagic)) return [zlib.createGunzip({ chunkSize })];
-  if (magic !== zstdMagic) return [];
+  const format = findUnreadableFormat(range);
+  if (format)
+    throw new UsageError(
+      t("A layer of this image is compressed with {format}, which the course can't read.", {
+        format,
+      }),
+      t('Load the archive with `podman load`, then save the image again with `podman save`.'),
+    );
+  if (!magic.startsWith(zstdMagic)) return [];
   const { createZstdDecompress } = zlib as { createZstdDecompress?: typeof zlib.createGunzip };
   if (createZstdDecompress) return [createZstdDecompress({ chunkSize })];
   throw new UsageError(
