@@ -217,9 +217,13 @@ export async function exportImage(name: string, options: ExportOptions): Promise
 }
 
 /** Removes a loaded image's name, and with its last name the image. Throws UsageError. */
-export async function removeImage(workspace: string, name: string): Promise<void> {
+export async function removeImage(
+  workspace: string,
+  name: string,
+  onWait: () => void,
+): Promise<void> {
   const { removeImage } = await import('./runtime/image-store/load-images.ts');
-  return removeImage(await openImageStore(workspace), name);
+  return removeImage(await openImageStore(workspace), name, { onWait });
 }
 
 async function openImageStore(workspace: string): Promise<ImageStore> {

@@ -9,6 +9,10 @@ export class LoadReporter {
   #line = '';
   #step = '';
 
+  showWait(): void {
+    this.#show(t('Waiting for another `cluster load` in this workspace to finish…'), '');
+  }
+
   showCommand(command: readonly string[]): void {
     const step = t('Trying {command}…', { command: command.slice(0, 2).join(' ') });
     this.#show(step, '');
@@ -40,14 +44,23 @@ export class LoadReporter {
 }
 
 /** Lists each loaded image's layers, and which of them had to be unpacked. */
-export function describeLoad({ images, newLayers, overridden }: LoadResult): string {
+export function describeLoad({
+  images,
+  newLayers,
+  repairedLayers,
+  overridden,
+}: LoadResult): string {
+  const describeLayer = (digest: string) => {
+    if (repairedLayers.includes(digest)) return t('layer::repaired');
+    return newLayers.includes(digest) ? t('layer::new') : t('layer::already loaded');
+  };
   const descriptions = images.map((image) => {
     const values = { names: image.names.join(', '), size: formatImageSize(image) };
     const count = image.layers.length;
     const rows = image.layers.map(({ digest, size }) => [
       `  ${shortenDigest(digest)}`,
       formatBytes(size).padStart(8),
-      newLayers.includes(digest) ? t('layer::new') : t('layer::already loaded'),
+      describeLayer(digest),
     ]);
     const heading = plural(
       'Loaded {names}: {size} in {count} layer',

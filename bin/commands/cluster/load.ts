@@ -23,7 +23,7 @@ interface LoadCommandOptions extends ClusterOptions {
 }
 
 /** A mistyped file name is often a valid image name too, and mustn't be looked up online. */
-const archiveName = /\.(tar|tgz|gz|zst|oci)$/;
+const archiveName = /\.(tar|tgz|gz|zst|oci|txz|xz|tbz2|bz2)$/;
 
 /** Loads a real image for the workspace's cluster, or lists or removes the loaded ones. */
 export async function load(source: string | undefined, options: LoadCommandOptions): Promise<void> {
@@ -38,7 +38,8 @@ export async function load(source: string | undefined, options: LoadCommandOptio
     if (images.length === 0) requireImageSupport();
     printText(formatImageList(images));
   } else if (options.remove) {
-    await removeImage(workspace, source);
+    const reporter = new LoadReporter();
+    await removeImage(workspace, source, () => reporter.showWait()).finally(() => reporter.end());
     printText(
       `${t('Removed {name}. Containers that are running keep it until they exit.', { name: source })}\n`,
     );
@@ -72,6 +73,7 @@ async function loadFrom(
         }),
       name: options.name ?? (file ? undefined : source),
       signal,
+      onWait: () => reporter.showWait(),
       onProgress: (progress) => reporter.showProgress(progress),
     }).finally(() => reporter.end()),
   );

@@ -1,16 +1,19 @@
+import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { courseVersion, MachineFault } from '../../../grader/index.ts';
 import { removeTree } from '../../../platform/index.ts';
 import { t } from '../../../text/messages.ts';
 import { readJson } from '../../supervisor/store/read-json.ts';
-import { replaceFile } from '../../supervisor/store/replace-file.ts';
+import { renameSynced } from '../../supervisor/store/rename-synced.ts';
 import type { ExtractedLayer, LayerEntry } from './extract-layer.ts';
 import type { ImageConfig } from './image-config.ts';
-import { lockFolder } from './lock-folder.ts';
+import { type LockOptions, lockFolder } from './lock-folder.ts';
 
 const format = 'course/images/v1';
 const entriesFile = 'entries.json';
+const fingerprintFile = 'fingerprint';
 
 /** A real image that the learner has loaded. */
 export interface LoadedImage {
@@ -32,10 +35,12 @@ export interface LoadedImage {
  */
 export class ImageStore {
   readonly path: string;
+  readonly #layers: string;
   #cache: { readonly stamp: string; readonly images: readonly LoadedImage[] } | undefined;
 
   constructor(workspace: string) {
     this.path = join(workspace, '.course', 'images');
+    this.#layers = join(this.path, 'layers');
   }
 
   /**
@@ -57,19 +62,36 @@ export class ImageStore {
 
   /** Returns where the contents of a layer's file are. */
   locateFile(digest: string, { file }: { readonly file: string }): string {
-    return join(this.#getLayerPath(digest), file);
+    return `${this.#getLayerPath(digest)}/${file}`;
+  }
+
+  /** Returns a value that changes when one of the image's layers is repaired. */
+  getStamp({ layers }: LoadedImage): string {
+    const paths = layers.map(({ digest }) => this.locateFile(digest, { file: entriesFile }));
+    return paths.map((path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs).join();
+  }
+
+  /** Gives the layers' files to this user, if the disk has owners. */
+  async setOwner(digests: readonly string[], uid: number): Promise<void> {
+    // `chown` changes a directory after the files in it.
+    const paths = digests
+      .map((digest) => this.#getLayerPath(digest))
+      .filter((path) => statSync(path).uid !== uid);
+    if (paths.length > 0)
+      await execa('chown', ['-R', `${uid}:${uid}`, ...paths], { reject: false });
   }
 
   /**
    * Replaces the images with those that `change` returns, and deletes the layers that none of them
-   * uses. It gets the path of a directory that it may create to work in. Changes by other processes wait their turn.
+   * uses. It gets the path of a directory that it may create to work in. Changes by other processes
+   * wait their turn.
    */
   async update(
     change: (scratch: string) => Promise<readonly LoadedImage[]> | readonly LoadedImage[],
-    signal?: AbortSignal,
+    options: LockOptions,
   ): Promise<void> {
     mkdirSync(this.#layers, { recursive: true, mode: 0o700 });
-    const unlock = await lockFolder(this.path, signal);
+    const unlock = await lockFolder(this.path, options);
     try {
       this.#prune();
       const images = (await change(this.#scratch)).filter(({ names }) => names.length > 0);
@@ -84,10 +106,35 @@ export class ImageStore {
     }
   }
 
-  /** Moves an extracted layer's directory into the store. Only call it during `update`. */
-  addLayer(folder: string, { digest, entries }: ExtractedLayer): void {
+  /** Returns false if a layer has changed since it was added, or has no fingerprint to tell. */
+  isIntact(digest: string): boolean {
+    const path = this.#getLayerPath(digest);
+    const recorded = readJson(join(path, fingerprintFile));
+    return recorded !== undefined && recorded === getFingerprint(path);
+  }
+
+  /**
+   * Moves an extracted layer's directory into the store. Returns false if the store had the same
+   * files already. Only call it during `update`.
+   */
+  addLayer(folder: string, { digest, entries }: ExtractedLayer): boolean {
+    const path = this.#getLayerPath(digest);
     writeFileSync(join(folder, entriesFile), JSON.stringify(entries));
-    renameSync(folder, this.#getLayerPath(digest));
+    const fingerprint = getFingerprint(folder);
+    const isChanged = fingerprint !== getFingerprint(path);
+    writeFileSync(join(folder, fingerprintFile), JSON.stringify(fingerprint));
+    removeTree(path);
+    renameSync(folder, path);
+    return isChanged;
+  }
+
+  /**
+   * Waits until the added layers are on disk, where that's possible, so that the index can't get
+   * there first. Syncing the whole file system is much faster than syncing thousands of files.
+   */
+  async syncLayers(): Promise<void> {
+    removeTree(this.#scratch);
+    await execa('sync', ['-f', this.#layers], { reject: false });
   }
 
   #readIndex(): readonly LoadedImage[] {
@@ -104,13 +151,14 @@ export class ImageStore {
 
   #writeIndex(text: string): void {
     try {
-      replaceFile(this.#index, text);
+      writeFileSync(`${this.#index}.part`, text, { mode: 0o600, flush: true });
+      renameSynced(`${this.#index}.part`, this.#index);
     } catch (error) {
       // Removing an image has to work on a full disk, and overwriting a file takes no more room.
       const size = statSync(this.#index, { throwIfNoEntry: false })?.size ?? 0;
       const padding = size - Buffer.byteLength(text);
       if (padding < 0) throw error;
-      writeFileSync(this.#index, text + ' '.repeat(padding), { flag: 'r+' });
+      writeFileSync(this.#index, text + ' '.repeat(padding), { flag: 'r+', flush: true });
     }
   }
 
@@ -124,18 +172,33 @@ export class ImageStore {
   }
 
   #getLayerPath(digest: string): string {
-    return join(this.#layers, digest.replace('sha256:', ''));
+    return `${this.#layers}/${digest.replace('sha256:', '')}`;
   }
 
   get #index(): string {
     return join(this.path, 'index.json');
   }
 
-  get #layers(): string {
-    return join(this.path, 'layers');
-  }
-
   get #scratch(): string {
     return join(this.path, 'incoming');
+  }
+}
+
+/**
+ * Hashes a layer's entries and each file's size, mode and time, which any write changes. Returns
+ * undefined if something is missing. Reading the contents would take as long as unpacking them.
+ */
+function getFingerprint(folder: string): string | undefined {
+  try {
+    const text = readFileSync(join(folder, entriesFile), 'utf8');
+    const hash = createHash('sha256').update(text);
+    for (const entry of JSON.parse(text) as LayerEntry[]) {
+      if (entry.type !== 'file') continue;
+      const { size, mode, mtimeMs } = statSync(`${folder}/${entry.file}`);
+      hash.update(`${size} ${mode} ${mtimeMs}\n`);
+    }
+    return hash.digest('hex');
+  } catch {
+    return undefined;
   }
 }

@@ -11,6 +11,7 @@ import { extractLayer } from './extract-layer.ts';
 import { ImageArchive } from './image-archive.ts';
 import type { ImageStore, LoadedImage } from './image-store.ts';
 import { type ArchivedImage, listArchivedImages } from './list-archived-images.ts';
+import type { LockOptions } from './lock-folder.ts';
 import { hostPlatform } from './requirements.ts';
 
 /** How far the current step is, from 0 to 1. */
@@ -19,13 +20,12 @@ export interface LoadProgress {
   readonly fraction: number;
 }
 
-export interface LoadOptions {
+export interface LoadOptions extends LockOptions {
   /** Returns the archive's path. It may create the archive in `scratch`. */
   readonly getArchive: (scratch: string) => Promise<string> | string;
   /** Replaces the names in the archive, which must then have only one image. */
   readonly name?: string | undefined;
   readonly limits?: ArchiveLimits;
-  readonly signal?: AbortSignal | undefined;
   readonly onProgress?: (progress: LoadProgress) => void;
 }
 
@@ -34,6 +34,8 @@ export interface LoadResult {
   readonly images: readonly LoadedImage[];
   /** The digests of the layers that the store didn't have before. */
   readonly newLayers: readonly string[];
+  /** The digests of the layers whose files were damaged. */
+  readonly repairedLayers: readonly string[];
   /** The names under which the course supplies an image too. */
   readonly overridden: readonly string[];
 }
@@ -56,19 +58,23 @@ export async function loadImages(store: ImageStore, options: LoadOptions): Promi
     const archived = assignNames(listArchivedImages(archive, hostPlatform), name);
     result = await storeLayers(store, archived, { ...options, scratch, budget: archive.budget });
     return result.images.reduce(addImage, store.list());
-  }, signal);
+  }, options);
   return result;
 }
 
 /** Removes a name, and with its last name an image. Throws UsageError if no image has it. */
-export async function removeImage(store: ImageStore, reference: string): Promise<void> {
+export async function removeImage(
+  store: ImageStore,
+  reference: string,
+  options: LockOptions = {},
+): Promise<void> {
   const name = normalizeImageName(reference);
   if (!store.list().some(({ names }) => names.includes(name)))
     throw new UsageError(
       t('No loaded image is named {name}.', { name }),
       t('To list the loaded images, run: npx course cluster load'),
     );
-  await store.update(() => store.list().map((image) => withoutNames(image, [name])));
+  await store.update(() => store.list().map((image) => withoutNames(image, [name])), options);
 }
 
 /** Throws UsageError unless this is a valid image reference. */
@@ -104,7 +110,7 @@ function assignNames(images: readonly ArchivedImage[], name?: string): ArchivedI
   });
 }
 
-/** Extracts the layers that the store lacks, and checks them against their digests. */
+/** Extracts the layers that are missing or damaged, and checks them against their digests. */
 async function storeLayers(
   store: ImageStore,
   images: readonly ArchivedImage[],
@@ -112,9 +118,12 @@ async function storeLayers(
 ): Promise<LoadResult> {
   const stored = store.list().flatMap(({ layers }) => layers);
   const sizes = new Map(stored.map(({ digest, size }) => [digest, size]));
-  const wanted = images.flatMap(({ layers }) => layers).filter(({ digest }) => !sizes.has(digest));
-  const missing = new Map(wanted.map(({ digest, range }) => [digest, range]));
-  const totalBytes = sum([...missing.values()].map(({ size }) => size));
+  const wanted = images.flatMap(({ layers }) => layers);
+  const ranges = new Map(wanted.map(({ digest, range }) => [digest, range]));
+  const missing = [...ranges].filter(([digest]) => !store.isIntact(digest));
+  const totalBytes = sum(missing.map(([, { size }]) => size));
+  const newLayers = [...ranges.keys()].filter((digest) => !sizes.has(digest));
+  const repairedLayers: string[] = [];
   let doneBytes = 0;
   for (const [digest, range] of missing) {
     const folder = mkdtempSync(join(scratch, 'layer-'));
@@ -123,16 +132,19 @@ async function storeLayers(
     const layer = await extractLayer(range, { folder, budget, signal, onProgress: report });
     if (layer.digest !== digest)
       throw invalidArchiveError(t("the layer {digest} doesn't match its digest.", { digest }));
-    store.addLayer(folder, layer);
+    const isChanged = store.addLayer(folder, layer);
+    if (isChanged && sizes.has(digest)) repairedLayers.push(digest);
     sizes.set(digest, layer.size);
     doneBytes += range.size;
   }
+  if (missing.length > 0) await store.syncLayers();
+  signal?.throwIfAborted();
   const withSizes = ({ layers, ...image }: ArchivedImage): LoadedImage => ({
     ...image,
     layers: layers.map(({ digest }) => ({ digest, size: sizes.get(digest)! })),
   });
   const overridden = images.flatMap(({ names }) => names).filter(findImage);
-  return { images: images.map(withSizes), newLayers: [...missing.keys()], overridden };
+  return { images: images.map(withSizes), newLayers, repairedLayers, overridden };
 }
 
 /** Moves the image's names to it. If it was loaded before, it keeps its other names. */
