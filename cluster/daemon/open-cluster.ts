@@ -114,7 +114,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   const state = new StateFiles(folder.state);
   let core: CoreSupervisor | undefined;
   const nodeNames = Array.from({ length: nodes }, (_, index) => `node-${index + 1}`);
-  const { images, describe: listLoadedImages } = openImages(root, () => core!);
+  const { images, describe: listLoadedImages } = openImages(root, runFolder, () => core!);
   const consent = new ConsentGate(getWorkspaceOf(root));
   const machines = new ClusterMachines({
     images,

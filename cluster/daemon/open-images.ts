@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { LoadedImageName } from '../kubernetes/node/images/loaded-images.ts';
+import { chooseRootsFolder } from '../runtime/image-store/choose-roots-folder.ts';
 import { ClusterImages } from '../runtime/image-store/cluster-images.ts';
 import { ImageStore, type LoadedImage } from '../runtime/image-store/image-store.ts';
 import { findImage } from '../runtime/images/find-image.ts';
@@ -18,14 +19,21 @@ export interface OpenImages {
 }
 
 /** Gives the cluster in `root` the images of its workspace. */
-export function openImages(root: string, getCore: () => CoreSupervisor): OpenImages {
+export function openImages(
+  root: string,
+  runFolder: string,
+  getCore: () => CoreSupervisor,
+): OpenImages {
   let last: readonly LoadedImage[] = [];
   let names: readonly LoadedImageName[] = [];
   if (!findIsolation().isAvailable || !canMountHostFolders()) return { describe: () => names };
   const workspace = getWorkspaceOf(root);
+  const store = new ImageStore(workspace);
+  // The workspace's disk may ignore case, and the run directory may be on another disk or in memory.
+  const candidates = [runFolder, new ImageStore(root).path].map((path) => join(path, 'roots'));
   const images = new ClusterImages({
-    store: new ImageStore(workspace),
-    folder: join(new ImageStore(root).path, 'roots'),
+    store,
+    folder: chooseRootsFolder(store, candidates),
     mergeLayers: (layers) => queryComponent(getCore(), 'image unpacker', layers),
     getMergeVersion: () => getCore().pid,
   });

@@ -2,29 +2,36 @@ import {
   existsSync,
   lstatSync,
   mkdirSync,
+  mkdtempSync,
   readdirSync,
   readFileSync,
   readlinkSync,
+  rmSync,
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
 import type { ImageFiles } from 'course/kit';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { mergeLayers } from '#reference/kubelet/image-store';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
+import { chooseRootsFolder } from './choose-roots-folder.ts';
 import { ClusterImages } from './cluster-images.ts';
 import { ImageStore } from './image-store.ts';
 import { removeImage } from './load-images.ts';
 import type { TarEntries } from './testing/build-archive.ts';
 import { TestStore } from './testing/test-store.ts';
 
-async function openCluster(layers: TarEntries[], merge = mergeLayers) {
+async function openCluster(
+  layers: TarEntries[],
+  merge = mergeLayers,
+  folder = createTempDir('roots-'),
+) {
   const test = new TestStore();
   await test.loadLayers('shop:1', layers);
   const core = { merge, calls: 0 };
   const images = new ClusterImages({
     store: test.store,
-    folder: join(test.store.path, 'roots'),
+    folder,
     mergeLayers: async (batch) => {
       core.calls += 1;
       return core.merge(batch);
@@ -36,7 +43,14 @@ async function openCluster(layers: TarEntries[], merge = mergeLayers) {
     const { name, release } = await images.acquire(image!);
     return { root: join(images.folder, name), release };
   };
-  return { store: test.store, images, core, start };
+  return { test, store: test.store, images, core, start };
+}
+
+/** Returns a directory on another file system than the store. */
+function createMemoryDir(): string {
+  const folder = mkdtempSync('/dev/shm/roots-');
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  return folder;
 }
 
 /** Describes each path as its mode and contents, or its target. */
@@ -132,6 +146,55 @@ it("keeps a removed image's files until its last container exits", async () => {
   expect(describeTree(second.root)).toEqual({ '/a': '644 kept' });
   second.release();
   expect(existsSync(second.root)).toBe(false);
+});
+
+it('writes every file of an image that is merged in many parts', async () => {
+  const names = Array.from({ length: 1500 }, (_, index) => `d${index % 7}/f${index}`);
+  const { start } = await openCluster([
+    Object.fromEntries(names.map((name) => [name, name])),
+    { 'd6/.wh.f6': '' },
+  ]);
+  const files = Object.values(describeTree((await start()).root)).filter((each) => each !== '755');
+  expect(files.sort()).toEqual(
+    names
+      .filter((name) => name !== 'd6/f6')
+      .map((name) => `644 ${name}`)
+      .sort(),
+  );
+});
+
+it('says how to repair a damaged layer, and gives new containers the repaired files', async () => {
+  const layers = [{ a: 'whole', b: 'whole' }];
+  const { test, store, start } = await openCluster(layers);
+  const locate = (file: string) => store.locateFile(store.list()[0]!.layers[0]!.digest, { file });
+  rmSync(locate('0'));
+  await expect(start()).rejects.toThrow('To repair it, load the image again');
+  await test.loadLayers('shop:1', layers);
+  await start();
+  writeFileSync(locate('1'), 'half');
+  await test.loadLayers('shop:1', layers);
+  expect(describeTree((await start()).root)).toEqual({ '/a': '644 whole', '/b': '644 whole' });
+});
+
+it('copies each file once, with its mode and time, where it cannot link to the store', async () => {
+  const mtime = new Date('2024-05-06T07:08:09Z');
+  const layer: TarEntries = {
+    busybox: { contents: 'box', mode: 0o555, mtime },
+    sh: { type: 'link', linkname: 'busybox' },
+  };
+  const { root } = await (await openCluster([layer], mergeLayers, createMemoryDir())).start();
+  expect(describeTree(root)).toEqual({ '/busybox': '555 box', '/sh': '555 box' });
+  expect(lstatSync(join(root, 'sh'))).toMatchObject({ mtime, nlink: 2 });
+});
+
+it('unpacks in the first directory that can link to the store, or else in the first', () => {
+  const { store } = new TestStore();
+  const near = createTempDir('roots-');
+  const far = createMemoryDir();
+  expect(chooseRootsFolder(store, [near, createTempDir('roots-')])).toBe(near);
+  expect(chooseRootsFolder(store, [far, near])).toBe(near);
+  expect(chooseRootsFolder(store, [far, createMemoryDir()])).toBe(far);
+  expect(readdirSync(store.path)).toEqual([]);
 });
 
 it('opens a store in the format course/images/v1', async () => {

@@ -5,11 +5,11 @@ import { getPersistentUid } from '../../../grader/hosting.ts';
 import { removeTree } from '../../../platform/index.ts';
 import type { ImageStore, LoadedImage } from './image-store.ts';
 import { type MergeLayers, type PlacedEntry, selectEntries } from './merge-layers.ts';
-import { writeRoot } from './write-root.ts';
+import { RootWriter } from './write-root.ts';
 
 export interface ClusterImagesOptions {
   readonly store: ImageStore;
-  /** Where to unpack images. It must be on the same file system as the store, and is emptied. */
+  /** Where to unpack images. It's emptied first. */
   readonly folder: string;
   readonly mergeLayers: MergeLayers;
   /** Returns a value that changes whenever `mergeLayers` may have been replaced. */
@@ -25,13 +25,16 @@ export interface RootLease {
 
 interface Root {
   readonly name: string;
-  readonly written: Promise<void>;
+  readonly imageId: string;
+  /** A hash of the entries that were kept, and of the stamp of their layers. */
+  readonly hash: string;
   users: number;
 }
 
-/** The root that an image's containers get, as long as `mergeLayers` stays the same. */
+/** The root that an image's containers get, as long as `mergeLayers` and the layers stay the same. */
 interface Merge {
   readonly version: unknown;
+  readonly stamp: string;
   readonly root: Promise<Root>;
 }
 
@@ -45,8 +48,7 @@ export class ClusterImages {
   readonly #options: ClusterImagesOptions;
   /** By image ID. */
   readonly #merges = new Map<string, Merge>();
-  /** By image ID, and then by a hash of the entries that were kept. */
-  readonly #roots = new Map<string, Map<string, Root>>();
+  readonly #roots = new Set<Root>();
   #images: readonly LoadedImage[] = [];
   #rootCount = 0;
 
@@ -75,17 +77,21 @@ export class ClusterImages {
   /** Returns an image's root, which stays until it's released. Rejects if it can't be unpacked. */
   async acquire(image: LoadedImage): Promise<RootLease> {
     const version = this.#options.getMergeVersion();
+    const stamp = this.#options.store.getStamp(image);
     let merge = this.#merges.get(image.id);
-    if (!merge || merge.version !== version) {
-      merge = { version, root: this.#merge(image) };
+    if (!merge || merge.version !== version || merge.stamp !== stamp) {
+      merge = { version, stamp, root: this.#merge(image, stamp) };
       this.#merges.set(image.id, merge);
     }
     try {
-      return await this.#lease(await merge.root);
+      return this.#lease(await merge.root);
     } catch (error) {
       // The next attempt may succeed, for example once the disk has room again.
       if (this.#merges.get(image.id) === merge) this.#merges.delete(image.id);
-      throw error;
+      const isDamaged =
+        error instanceof SyntaxError || (error as { code?: string }).code === 'ENOENT';
+      if (!isDamaged) throw error;
+      throw new Error('a layer is damaged. To repair it, load the image again', { cause: error });
     }
   }
 
@@ -94,57 +100,70 @@ export class ClusterImages {
     removeTree(this.folder);
   }
 
-  async #lease(root: Root): Promise<RootLease> {
+  #lease(root: Root): RootLease {
     const release = () => {
       root.users -= 1;
       this.#removeUnusedRoots();
     };
     root.users += 1;
-    await root.written;
     return { name: root.name, release };
   }
 
-  /** Reuses a root with the same entries, as when only an unrelated exercise was saved. */
-  async #merge({ id, layers: digests }: LoadedImage): Promise<Root> {
+  /**
+   * Writes an image's first root while its layers are still being merged. Later, a root with the
+   * same entries is likely to exist, as when only an unrelated exercise was saved.
+   */
+  async #merge(image: LoadedImage, stamp: string): Promise<Root> {
     const { store, mergeLayers } = this.#options;
-    const layers = digests.map(({ digest }) => store.readLayer(digest));
-    const kept = await selectEntries(layers, mergeLayers);
-    const roots = this.#roots.get(id) ?? new Map<string, Root>();
-    this.#roots.set(id, roots);
-    const hash = hashEntries(kept);
-    const existing = roots.get(hash);
-    if (existing) return existing;
+    const digests = image.layers.map(({ digest }) => digest);
+    const layers = digests.map((digest) => store.readLayer(digest));
+    const owner = getPersistentUid();
     const name = String(++this.#rootCount);
-    const written = writeRoot(join(this.folder, name), {
+    const writer = new RootWriter(join(this.folder, name), {
       layers,
-      kept,
-      locateFile: (layer, entry) => store.locateFile(digests[layer]!.digest, entry),
-      owner: getPersistentUid(),
-    }).catch((error) => {
-      roots.delete(hash);
+      locateFile: (layer, entry) => store.locateFile(digests[layer]!, entry),
+      owner,
+    });
+    const write = (entries: readonly PlacedEntry[]) => writer.add(entries);
+    const isFirst = this.#listRoots(image.id).length === 0;
+    try {
+      const [kept] = await Promise.all([
+        selectEntries(layers, mergeLayers, isFirst ? write : undefined),
+        owner !== null && store.setOwner(digests, owner),
+      ]);
+      const hash = hashEntries(kept, stamp);
+      if (!isFirst) {
+        const existing = this.#listRoots(image.id).find((root) => root.hash === hash);
+        if (existing) return existing;
+        await write(kept);
+      }
+      const root = { name, imageId: image.id, hash, users: 0 };
+      this.#roots.add(root);
+      return root;
+    } catch (error) {
       removeTree(join(this.folder, name));
       throw error;
-    });
-    const root = { name, written, users: 0 };
-    roots.set(hash, root);
-    return root;
+    }
+  }
+
+  #listRoots(imageId: string): Root[] {
+    return [...this.#roots].filter((root) => root.imageId === imageId);
   }
 
   /** A removed or replaced image keeps its root until its last container exits. */
   #removeUnusedRoots(): void {
-    for (const [id, roots] of this.#roots) {
-      const isInUse = [...roots.values()].some(({ users }) => users > 0);
-      if (isInUse || this.#images.some((image) => image.id === id)) continue;
-      this.#roots.delete(id);
-      this.#merges.delete(id);
-      for (const { name } of roots.values()) removeTree(join(this.folder, name));
+    for (const root of this.#roots) {
+      if (root.users > 0 || this.#images.some(({ id }) => id === root.imageId)) continue;
+      this.#roots.delete(root);
+      this.#merges.delete(root.imageId);
+      removeTree(join(this.folder, root.name));
     }
   }
 }
 
-function hashEntries(entries: readonly PlacedEntry[]): string {
-  const hash = createHash('sha256');
-  for (const key of entries.map(({ layer, entry }) => `${layer}${entry.path}\0`).sort())
-    hash.update(key);
-  return hash.digest('hex');
+function hashEntries(entries: readonly PlacedEntry[], stamp: string): string {
+  const keys = entries.map(({ layer, entry }) => `${layer}${entry.path}`).sort();
+  return createHash('sha256')
+    .update([stamp, ...keys].join('\0'))
+    .digest('hex');
 }

@@ -19,21 +19,36 @@ export interface PlacedEntry {
  * and its parents, so the paths can be merged in batches of about this many entries.
  */
 const batchSize = 300;
+/** A round trip to the exercise costs more than a batch, so several batches share one. */
+const batchesAtOnce = 4;
 const opaqueWhiteout = '/.wh..wh..opq';
 
-/** Returns the entries that `merge` keeps. Throws if it returns anything that it wasn't given. */
+/**
+ * Returns the entries that `merge` keeps. Throws if it returns anything that it wasn't given.
+ * `onKept` receives them in parts, and works on one part while the next is being merged.
+ */
 export async function selectEntries(
   layers: readonly (readonly LayerEntry[])[],
   merge: MergeLayers,
+  onKept?: (entries: readonly PlacedEntry[]) => Promise<void>,
 ): Promise<PlacedEntry[]> {
   const placed = layers.flatMap((entries, layer) => entries.map((entry) => ({ layer, entry })));
   const byPath = groupBy(placed, ({ entry }) => getAffectedPath(entry));
-  const kept: PlacedEntry[] = [];
-  for (const paths of splitIntoBatches(byPath)) {
+  const select = async (paths: ReadonlySet<string>) => {
     const offered = [...withParents(paths)].flatMap((path) => byPath.get(path) ?? []);
     const chosen = await mergeBatch(offered, layers.length, merge);
-    kept.push(...chosen.filter(({ entry }) => paths.has(getAffectedPath(entry))));
-  }
+    return chosen.filter(({ entry }) => paths.has(getAffectedPath(entry)));
+  };
+  const batches = [...splitIntoBatches(byPath)];
+  const kept: PlacedEntry[] = [];
+  let latest: PlacedEntry[] = [];
+  do {
+    const merging = Promise.all(batches.splice(0, batchesAtOnce).map(select));
+    const handling = onKept?.(latest);
+    const [chosen] = await Promise.all([merging, handling]).finally(() => handling);
+    latest = chosen.flat();
+    kept.push(...latest);
+  } while (batches.length + latest.length > 0);
   return kept;
 }
 
@@ -78,13 +93,13 @@ async function mergeBatch(
     const path = entry.type === 'directory' ? `${entry.path}/.` : entry.path;
     const contents = `layer ${layer + 1}`;
     layers[layer]![path] = contents;
-    choices.set(JSON.stringify([path, contents]), placed);
+    choices.set(`${contents}\0${path}`, placed);
   }
   const merged = await merge(layers);
   if (typeof merged !== 'object' || merged === null)
     throw new Error(`mergeLayers returned ${JSON.stringify(merged)} instead of files`);
   return Object.entries(merged).map(([path, contents]) => {
-    const chosen = choices.get(JSON.stringify([path, contents]));
+    const chosen = typeof contents === 'string' && choices.get(`${contents}\0${path}`);
     if (chosen) return chosen;
     const name = JSON.stringify(path.slice(0, 200));
     throw new Error(`mergeLayers returned ${name} with contents that no layer has at that path`);

@@ -58,7 +58,8 @@ describe.skipIf(!canRunImages || !hasImages('shop:1', 'shop:2'))('a running clus
   });
 
   it("keeps a removed image's files for its running containers, but starts no new ones", async () => {
-    const listRoots = () => readdirSync(join(cluster.root, '.course', 'images', 'roots'));
+    const listRoots = () =>
+      readdirSync(join(cluster.root, '..', 'course', cluster.runFolders[0]!, 'roots'));
     cluster.load('shop:2', '--name', 'doomed:1');
     await cluster.apply(createPod('survivor', { image: 'doomed:1' }));
     await cluster.waitFor('Ready', 'survivor');
