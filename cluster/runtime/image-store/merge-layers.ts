@@ -85,23 +85,24 @@ async function mergeBatch(
   layerCount: number,
   merge: MergeLayers,
 ): Promise<PlacedEntry[]> {
-  const layers = Array.from({ length: layerCount }, (): Record<string, string> => ({}));
-  const choices = new Map<string, PlacedEntry>();
-  for (const placed of offered) {
-    const { layer, entry } = placed;
-    // The exercise has no entries for directories, so a file named `.` stands for each.
-    const path = entry.type === 'directory' ? `${entry.path}/.` : entry.path;
-    const contents = `layer ${layer + 1}`;
-    layers[layer]![path] = contents;
-    choices.set(`${contents}\0${path}`, placed);
-  }
+  const labels = Array.from({ length: layerCount }, (_, layer) => `layer ${layer + 1}`);
+  // V8 adds many different keys much faster to an object without a prototype.
+  const layers = labels.map((): Record<string, string> => Object.create(null));
+  const choices = groupBy(offered, getOfferedPath);
+  for (const placed of offered)
+    layers[placed.layer]![getOfferedPath(placed)] = labels[placed.layer]!;
   const merged = await merge(layers);
   if (typeof merged !== 'object' || merged === null)
     throw new Error(`mergeLayers returned ${JSON.stringify(merged)} instead of files`);
   return Object.entries(merged).map(([path, contents]) => {
-    const chosen = typeof contents === 'string' && choices.get(`${contents}\0${path}`);
+    const chosen = choices.get(path)?.find(({ layer }) => labels[layer] === contents);
     if (chosen) return chosen;
     const name = JSON.stringify(path.slice(0, 200));
     throw new Error(`mergeLayers returned ${name} with contents that no layer has at that path`);
   });
+}
+
+/** The exercise has no entries for directories, so a file named `.` stands for each. */
+function getOfferedPath({ entry }: PlacedEntry): string {
+  return entry.type === 'directory' ? `${entry.path}/.` : entry.path;
 }
