@@ -2,9 +2,8 @@ import type { MountedFile } from '#kubernetes-logic';
 import { scriptFile, wrapperFolder } from './image-files.ts';
 
 /**
- * Creates wrapper scripts for `netstat`, `ss` and `ps` that hide the runtime's internals in an
- * isolated Pod: its sockets on the addresses of Services and other Pods, and the bubblewrap and
- * shim processes.
+ * Creates wrapper scripts for `netstat` and `ss` that hide the runtime's internals in an isolated
+ * Pod: its sockets on the addresses of Services and other Pods.
  */
 export function createFilterScripts(
   ip: string,
@@ -18,9 +17,6 @@ at !~ /^127\./ || at == "127.0.0.1" || at == "${ip}"'`;
   const scripts = {
     netstat: `${pipefail}\n${realCommand('netstat')} -n "$@" | ${filterSockets}`,
     ss: `${pipefail}\n${realCommand('ss')} "$@" | ${filterSockets}`,
-    ps: `all=$(${realCommand('ps')} "$@"); code=$?
-printf %s "$all" | awk '!/(^| )bwrap( |$)|program.cjs keep |${wrapperFolder.replaceAll('/', '.')}.ps/'
-exit $code`,
   };
   return Object.entries(scripts)
     .filter(([name]) => hasProgram(name) && hasProgram('awk'))

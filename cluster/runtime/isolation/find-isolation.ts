@@ -24,7 +24,8 @@ export function findIsolation(): Isolation {
 
 function probeIsolation(): Isolation {
   const isLinux = process.platform === 'linux';
-  if (isLinux && canStart(wrapInBubblewrap('probe', ['bwrap', '--dev-bind', '/', '/', 'true']))) {
+  const container = ['bwrap', '--unshare-user', '--unshare-pid', '--dev-bind', '/', '/'];
+  if (isLinux && canStart(wrapInBubblewrap('probe', [...container, '--proc', '/proc', 'true']))) {
     const description = 'bubblewrap gives each Pod its own network and files.';
     return { isAvailable: true, description, advice: null };
   }

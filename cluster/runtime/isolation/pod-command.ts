@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { asOtherUser, getPersistentUid, nextSandboxUid } from '../../../grader/hosting.ts';
 import { imageFolder } from '../images/image-files.ts';
-import { imagePaths, type PodLayout } from '../shim/rootfs/pod-layout.ts';
+import { bindSystemFolders, imagePaths, type PodLayout } from '../shim/rootfs/pod-layout.ts';
 import { bindShell } from './bind-shell.ts';
 import { type Disk, diskMountPath, prepareDisk } from './disk.ts';
 import { bindHostFolders, type HostFolder, stageHostFolders } from './host-folders.ts';
@@ -14,8 +14,8 @@ const programFd = 4;
 
 /**
  * The shim's capabilities within the Pod's own namespaces. The kernel requires SETFCAP for a
- * container that runs as another user, DAC_OVERRIDE for an overlay, and NET_ADMIN for redirecting
- * ports. A container keeps at most NET_BIND_SERVICE.
+ * container's user namespace, DAC_OVERRIDE for an overlay, and NET_ADMIN for redirecting ports. A
+ * container keeps none.
  */
 const capabilities = [
   'SYS_ADMIN',
@@ -101,13 +101,7 @@ export function buildIsolatedShimCommand(
     program,
   ];
   const folders = [...(disk ? prepareDisk(disk) : []), ...(images ? prepareImages(images) : [])];
-  // A container can look at the shim's files through the /proc entry of its own bubblewrap. So
-  // it takes the shim's DAC_OVERRIDE to get to the images, and nothing that the shim runs can be
-  // replaced.
-  const mounts = [
-    ...['--dir', imagePaths.folder, ...bindHostFolders(folders), ...extra],
-    ...['--chmod', '0000', imagePaths.folder, '--remount-ro', '/'],
-  ];
+  const mounts = [...bindHostFolders(folders), ...extra, '--remount-ro', '/'];
   if (folders.length === 0) return wrapInBubblewrap(hostname, command, mounts);
   return stageHostFolders(folders, wrapInBubblewrap(hostname, command, mounts, getPersistentUid()));
 }
@@ -130,7 +124,6 @@ export function wrapInBubblewrap(
   extra: readonly string[] = [],
   user = nextSandboxUid(),
 ): string[] {
-  const { bound, links } = findSystemFolders();
   const bwrap = [
     'bwrap',
     '--unshare-all',
@@ -150,8 +143,7 @@ export function wrapInBubblewrap(
     '--setenv',
     'PATH',
     searchPath,
-    ...bound.flatMap((path) => ['--ro-bind', path, path]),
-    ...Object.entries(links).flatMap(([path, to]) => ['--symlink', to, path]),
+    ...bindSystemFolders(findSystemFolders()),
     ...bindShell(),
     '--proc',
     '/proc',

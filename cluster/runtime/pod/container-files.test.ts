@@ -4,8 +4,10 @@ import { afterEach, expect, it } from 'vitest';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { reportSkipped } from '../../../test/support/report-skipped.ts';
 import { hasProgram } from '../images/has-program.ts';
+import { getProcessTree, listProcesses } from '../shim/process-table.ts';
 import { describeBothModes, describeIsolated } from '../testing/isolation-modes.ts';
 import { TestMachine } from '../testing/test-machine.ts';
+import { readOr } from './process-usage.ts';
 
 let harness: TestMachine;
 afterEach(() => harness.close());
@@ -187,15 +189,12 @@ describeIsolated('with isolation', () => {
     expect(await harness.log(uid)).toMatch(/^1000\n3000\n.*Read-only file system\nb\n$/);
   });
 
-  it.runIf(hasProgram('ps'))(
-    "ps shows the Pod's processes but hides bubblewrap and the shim",
-    async () => {
-      harness = new TestMachine();
-      const uid = harness.run({ command: ['sh', '-c', 'ps -e -o args; :'] });
-      await harness.waitForEvent('ended');
-      expect(await harness.log(uid)).toMatch(/^COMMAND\n\S*sh -c .*\nps -e -o args\n$/);
-    },
-  );
+  it.runIf(hasProgram('ps'))("ps shows only the container's processes and its init", async () => {
+    harness = new TestMachine();
+    const uid = harness.run({ command: ['sh', '-c', 'ps -e -o args; :'] });
+    await harness.waitForEvent('ended');
+    expect(await harness.log(uid)).toMatch(/^COMMAND\n\/init .*\n\S*sh -c .*\nps -e -o args\n$/);
+  });
 
   it.for(['netstat', 'ss'])('%s hides sockets bound to other addresses', async (name, { skip }) => {
     if (!hasProgram(name)) reportSkipped(`${name} in a Pod, because it is not installed`);
@@ -244,15 +243,14 @@ describeIsolated('with isolation', () => {
     expect(await harness.log(uid)).toBe('/app/work\n');
   });
 
-  it('restarts a container after the sandbox was killed from inside', async () => {
+  it('restarts a container after its sandbox was killed', async () => {
     harness = new TestMachine();
-    // The Pod's /proc lists only its own processes, and only the shim's command line contains this
-    // path.
-    const kill =
-      'for p in /proc/[0-9]*; do grep -qa "/opt/supplied/program[.]cjs" $p/cmdline && kill -9 $(basename $p); done';
-    const uid = harness.run({ image: 'pause' });
+    const uid = harness.run({ image: 'pause' }, {}, { hostname: 'doomed-sandbox' });
     await harness.waitForEvent('started');
-    harness.start(uid, { name: 'killer', command: ['sh', '-c', kill] }, { restartCount: 1 });
+    const sandbox = getProcessTree(process.pid, listProcesses()).find(({ pid }) =>
+      readOr(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8'), '').includes('doomed-sandbox'),
+    );
+    process.kill(sandbox!.pid, 'SIGKILL');
     expect(await harness.waitForEvent('ended', `${uid}-0`)).toMatchObject({ exitCode: 137 });
     harness.start(uid, { command: ['echo', 'again'] }, { restartCount: 2 });
     expect(await harness.waitForEvent('ended', `${uid}-2`)).toMatchObject({ exitCode: 0 });

@@ -30,7 +30,9 @@ export interface ContainerPorts {
 /** What a container's spec and its image amount to. */
 export interface ContainerPlan
   extends Pick<Rootfs, 'image' | 'user'>,
-    Pick<Command, 'command' | 'env' | 'folder' | 'stopSignal'> {
+    Pick<Command, 'command' | 'folder' | 'stopSignal'> {
+  /** Returns the user and the environment for a command: the container's own, or any other. */
+  getIdentity(command: readonly string[]): Pick<Command, 'user' | 'env'>;
   /** Files to mount, unless the spec mounts something else there. */
   readonly files?: readonly MountedFile[];
   /** Explains a decision that the spec doesn't show. It becomes an Event. */

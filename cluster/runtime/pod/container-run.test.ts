@@ -7,7 +7,8 @@ import { ContainerRun } from './container-run.ts';
 import type { PodProcess } from './pod-process.ts';
 
 const log = { capture: async () => {}, close: () => {} } as unknown as LogWriter;
-const image = { ports: {}, prepare: async () => ({}), release() {} } as unknown as ContainerImage;
+const plan = { getIdentity: () => ({}) };
+const image = { ports: {}, prepare: async () => plan, release() {} } as unknown as ContainerImage;
 
 /**
  * Runs a container that exits either immediately or after its start is reported. Returns the event

@@ -5,7 +5,7 @@ import type { ContainerFiles, MachineEvent, MountedFile, SharedFolders } from '#
 import { clusterNow } from '../../supervisor/steady-clock.ts';
 import type { LogWriter } from '../log/log-writer.ts';
 import { readLog } from '../log/read-log.ts';
-import type { Command } from '../shim/messages.ts';
+import type { Command, Rootfs } from '../shim/messages.ts';
 import { awaitServer } from './await-server.ts';
 import type { ContainerImage, ContainerPlan } from './container-image.ts';
 import type { PodProcess, RunningCommand } from './pod-process.ts';
@@ -28,12 +28,15 @@ export function parseMemoryLimit(resources: Container['resources']): number {
 /** The volumes and files that the kubelet mounts into a container. */
 export type ContainerMounts = ContainerFiles & SharedFolders;
 
+/** A container's mounts, and whose processes it sees. */
+type ContainerSetup = ContainerMounts & Pick<Rootfs, 'sharesProcesses' | 'targetContainer'>;
+
 /** One run of a container, from start to exit. */
 export class ContainerRun {
   /** In bytes. It changes when the container is resized. */
   memoryLimit: number;
   readonly #emit: (event: MachineEvent) => void;
-  #command: Command | undefined;
+  #plan: ContainerPlan | undefined;
   #running: RunningCommand | undefined;
   #gracePeriodSeconds: number | undefined;
   #killTimer: NodeJS.Timeout | undefined;
@@ -65,20 +68,19 @@ export class ContainerRun {
     return this.#ended ? undefined : this.#running;
   }
 
-  /**
-   * The command that started the container. Other commands run in it reuse its environment and
-   * working directory.
-   */
-  get command(): Command | undefined {
-    return this.#command;
+  /** Describes a command that has the container's user, environment and working directory. */
+  describeCommand(command: readonly string[]): Command {
+    const { getIdentity, folder } = this.#plan!;
+    const { name: container } = this.container;
+    return { container, command, ...getIdentity(command), folder, terminal: false, stdin: false };
   }
 
   /** Runs the container to completion after `turn`, and emits the `started` and `ended` events. */
-  async execute(pod: PodProcess, mounts: ContainerMounts, turn?: Promise<void>): Promise<void> {
+  async execute(pod: PodProcess, setup: ContainerSetup, turn?: Promise<void>): Promise<void> {
     try {
-      const { notice, ...plan } = await this.image.prepare(pod);
-      const command = this.#create(pod, plan, mounts);
-      this.#command = command;
+      this.#plan = await this.image.prepare(pod);
+      const { notice } = this.#plan;
+      const command = this.#create(pod, this.#plan, setup);
       await Promise.all([pod.ready, turn]);
       this.#running = await pod.run(command);
       const at = clusterNow();
@@ -104,20 +106,26 @@ export class ContainerRun {
   }
 
   /** Has the shim create the container's rootfs, and returns the command to run in it. */
-  #create(pod: PodProcess, plan: ContainerPlan, mounts: ContainerMounts): Command {
-    const { image, user, files = [], ...command } = plan;
-    const { name, tty = false, terminationMessagePath, securityContext } = this.container;
-    const isFree = ({ path }: MountedFile) => !mounts.files.some((file) => file.path === path);
+  #create(pod: PodProcess, plan: ContainerPlan, setup: ContainerSetup): Command {
+    const { image, user, files = [], command, stopSignal } = plan;
+    const {
+      name,
+      stdin = false,
+      tty = false,
+      terminationMessagePath,
+      securityContext,
+    } = this.container;
+    const isFree = ({ path }: MountedFile) => !setup.files.some((file) => file.path === path);
     pod.createRootfs({
-      ...mounts,
+      ...setup,
       container: name,
       image,
       user,
-      files: [...files.filter(isFree), ...mounts.files],
+      files: [...files.filter(isFree), ...setup.files],
       isReadOnly: securityContext?.readOnlyRootFilesystem ?? false,
       terminationMessagePath: terminationMessagePath || '/dev/termination-log',
     });
-    return { ...command, container: name, terminal: tty };
+    return { ...this.describeCommand(command), stopSignal, stdin, terminal: tty, isMain: true };
   }
 
   /**
@@ -141,9 +149,7 @@ export class ContainerRun {
    * Waits for the exit code and for all output to be logged, because users read the log as soon as
    * they see the exit.
    */
-  async #waitForExit({ stdin, stdout, stderr, exitCode }: RunningCommand): Promise<number> {
-    // Closing stdin makes a shell exit, as in a real cluster.
-    if (!this.container.stdin && !this.container.tty) stdin.end();
+  async #waitForExit({ stdout, stderr, exitCode }: RunningCommand): Promise<number> {
     const written = [this.log.capture(stdout, 'stdout')];
     if (stderr) written.push(this.log.capture(stderr, 'stderr'));
     const code = await exitCode;

@@ -5,21 +5,10 @@ import type { SecurityContext } from 'course/kit';
 import type { Command } from '../shim/messages.ts';
 import { resolveInRoot } from '../shim/rootfs/resolve-in-root.ts';
 
-export interface ImageUserOptions {
-  /** The image's `USER`, such as `app`, `1000:1000` or ''. */
-  readonly imageUser: string;
-  readonly securityContext: SecurityContext;
-  readonly start: Pick<Command, 'command' | 'env' | 'folder'>;
-}
-
 export interface ImageUser {
   readonly uid: number;
   readonly gid: number;
   readonly home: string;
-  /** True if the container expects to be root, and so to be able to change users and owners. */
-  readonly fakesRoot: boolean;
-  /** Set if the user is a guess. */
-  readonly notice?: string;
 }
 
 /** Entrypoint scripts and user databases are much smaller. */
@@ -27,46 +16,52 @@ const maxFileBytes = 1_000_000;
 /** The usual ways for a script to become another user, outside comments. */
 const userSwitch = /^[^#\n]*?(?:\b(?:gosu|su-exec) +|--reuid[ =]|--userspec=)["']?([\w-]+)/gm;
 
-/** `root` is the image's root file system. Throws if it doesn't know a user or group by name. */
-export function resolveImageUser(root: string, options: ImageUserOptions): ImageUser {
-  const { runAsUser, runAsGroup } = options.securityContext;
-  const declared = lookUpUser(root, runAsUser === undefined ? options.imageUser : `${runAsUser}`);
-  const fakesRoot = declared.uid === 0;
-  const guess = fakesRoot && runAsUser === undefined ? guessUser(root, options.start) : undefined;
-  const user = guess ? lookUpUser(root, guess.name) : declared;
-  return {
-    ...user,
-    gid: runAsGroup ?? user.gid,
-    fakesRoot,
-    ...(guess && {
-      notice: `Running as "${guess.name}" (uid ${user.uid}) from the start, because ${guess.script} switches to that user and a container here can't change its user. To choose another, set securityContext.runAsUser`,
-    }),
-  };
+/**
+ * `root` is the image's root file system, and `imageUser` is its `USER`, such as `app`, `1000:1000`
+ * or ''. Throws if the image doesn't know a user or group by name.
+ */
+export function resolveImageUser(
+  root: string,
+  imageUser: string,
+  { runAsUser, runAsGroup }: SecurityContext,
+): ImageUser {
+  const user = lookUpUser(root, runAsUser === undefined ? imageUser : `${runAsUser}`);
+  return { ...user, gid: runAsGroup ?? user.gid };
 }
 
 /**
  * The database images start as root, and their script then runs itself again as the server's user.
- * A container here has only one user. Such scripts also support being started as that user, so look
- * for its name in any script that the command mentions.
+ * A process here can't change its user. Such scripts also support being started as that user, so
+ * look for its name in the command and in any script that the command mentions.
  */
-function guessUser(
+export function guessUser(
   root: string,
-  { command, env, folder }: ImageUserOptions['start'],
-): { name: string; script: string } | undefined {
+  { command, env, folder }: Pick<Command, 'command' | 'env' | 'folder'>,
+  securityContext: SecurityContext,
+): (ImageUser & { readonly notice: string }) | undefined {
   const words = command.flatMap((each) => each.split(/[\s;]+/)).slice(0, 100);
-  for (const script of words) {
-    const folders = script.includes('/') ? [''] : [...(env.PATH ?? '').split(':'), ''];
-    const text = folders.map((each) => readFile(root, resolve(folder, each, script))).find(Boolean);
-    if (!text?.startsWith('#!')) continue;
+  const readScript = (word: string) => {
+    const folders = word.includes('/') ? [''] : [...(env.PATH ?? '').split(':'), ''];
+    const text = folders.map((each) => readFile(root, resolve(folder, each, word))).find(Boolean);
+    return text?.startsWith('#!') ? text : '';
+  };
+  const scripts = [
+    { source: 'its command', text: command.join(' ') },
+    ...words.map((word) => ({ source: word, text: readScript(word) })),
+  ];
+  for (const { source, text } of scripts) {
     const names = Array.from(text.matchAll(userSwitch), ([, name]) => name!);
     const name = names.find((each) => Number(findRow(root, '/etc/passwd', each)?.[2] ?? each) > 0);
-    if (name) return { name, script };
+    if (!name) continue;
+    const user = resolveImageUser(root, name, securityContext);
+    const notice = `Running as "${name}" (uid ${user.uid}) from the start, because ${source} switches to that user and a container here can't change its user. To choose another, set securityContext.runAsUser`;
+    return { ...user, notice };
   }
   return undefined;
 }
 
 /** Takes `user` or `user:group`, where each is a name or a number. */
-function lookUpUser(root: string, text: string): Pick<ImageUser, 'uid' | 'gid' | 'home'> {
+function lookUpUser(root: string, text: string): ImageUser {
   const [user = '', group] = text.split(':');
   const account = findRow(root, '/etc/passwd', user || '0');
   const uid = Number(account?.[2] ?? (user === 'root' ? 0 : user));

@@ -31,7 +31,9 @@ function plan(config: object, container = {}, root = createRoot(accounts)) {
     ip: '',
     onPortsChange() {},
   };
-  return planContainer({ ...emptyConfig, ...config }, context, '1', root);
+  const planned = planContainer({ ...emptyConfig, ...config }, context, '1', root);
+  const { fakedCapabilities } = planned.image as UnpackedImage;
+  return { ...planned, ...planned.getIdentity(planned.command), fakedCapabilities };
 }
 
 it.each([
@@ -60,6 +62,25 @@ it.each(['SIGQUIT', 'quit', '3'])('understands the stop signal %s', (StopSignal)
   expect(plan({ StopSignal }).stopSignal).toBe(constants.signals.SIGQUIT);
 });
 
+it.each([
+  ['SIGRTMIN+3', 37],
+  ['rtmin', 34],
+  ['SIGRTMAX-1', 63],
+])('understands the real-time signal %s', (StopSignal, number) => {
+  expect(plan({ StopSignal }).stopSignal).toBe(number);
+});
+
+it.each([
+  [{}, ['CHOWN', 'SETGID', 'SETUID']],
+  [{ capabilities: { drop: ['ALL'] } }, []],
+  [{ capabilities: { drop: ['all'], add: ['chown', 'NET_BIND_SERVICE'] } }, ['CHOWN']],
+  [{ capabilities: { drop: ['CHOWN', 'NET_RAW'] } }, ['SETGID', 'SETUID']],
+  [{ capabilities: { drop: ['ALL'] }, privileged: true }, ['CHOWN', 'SETGID', 'SETUID']],
+  [{ capabilities: { add: ['CHOWN'] }, runAsUser: 1000 }, []],
+])('fakes only the capabilities that a real container has with %j', (securityContext, names) => {
+  expect(plan({}, { securityContext }).fakedCapabilities).toEqual(names);
+});
+
 it('serves the ports that the image exposes or the spec declares', () => {
   const config = { ...emptyConfig, ExposedPorts: ['80', '443/tcp', '53/udp', '99999/tcp', 'x'] };
   const container = { name: 'app', ports: [{ containerPort: 8080 }] };
@@ -77,8 +98,8 @@ describe('the user', () => {
     ['postgres:staff', { runAsUser: 1000 }, 1000, 0],
     ['postgres', { runAsGroup: 7 }, 999, 7],
   ])('for USER %j with %j is %d:%d', (User, securityContext, uid, gid) => {
-    const { user, image } = plan({ User }, { securityContext });
-    expect([user, (image as UnpackedImage).fakesRoot]).toEqual([{ uid, gid }, uid === 0]);
+    const { user, fakedCapabilities } = plan({ User }, { securityContext });
+    expect([user, fakedCapabilities.length > 0]).toEqual([{ uid, gid }, uid === 0]);
   });
 
   it('must be one that the image knows', () => {
@@ -101,8 +122,12 @@ describe('the user', () => {
     'SETPRIV="/bin/setpriv --reuid postgres --regid postgres"',
     'exec setpriv --reuid=999 --clear-groups -- "$0" "$@"',
   ])('is the one that the entrypoint switches to with: %s', (line) => {
-    const { user, env, notice, image } = plan({ Entrypoint: ['entry.sh'] }, {}, withScript(line));
-    expect([user, env.HOME, (image as UnpackedImage).fakesRoot]).toEqual([
+    const { user, env, notice, fakedCapabilities } = plan(
+      { Entrypoint: ['entry.sh'] },
+      {},
+      withScript(line),
+    );
+    expect([user, env.HOME, fakedCapabilities.length > 0]).toEqual([
       { uid: 999, gid: 998 },
       '/var/lib/postgresql',
       true,
@@ -117,11 +142,21 @@ describe('the user', () => {
     expect(plan({}, { command }, withScript('gosu postgres')).user!.uid).toBe(999);
   });
 
+  it('is guessed for each command, so exec is root unless it switches too', () => {
+    const { getIdentity } = plan({ Entrypoint: ['entry.sh'] }, {}, withScript('gosu postgres'));
+    expect(getIdentity(['su', '-', 'postgres'])).toMatchObject({
+      user: { uid: 0, gid: 0 },
+      env: { HOME: '/root' },
+    });
+    expect(getIdentity(['gosu', 'postgres', 'pg_ctl', 'stop']).user.uid).toBe(999);
+  });
+
   it.each([
     ['a comment', '# exec gosu postgres', {}],
     ['a variable', 'exec gosu "$APP_USER" "$0"', {}],
     ['an unknown user', 'gosu nobody true', {}],
     ['runAsUser', 'exec gosu postgres "$0"', { runAsUser: 0 }],
+    ['dropped capabilities', 'exec gosu postgres "$0"', { capabilities: { drop: ['ALL'] } }],
   ])("isn't guessed with %s", (_, line, securityContext) => {
     const { user, notice } = plan(
       { Entrypoint: ['entry.sh'] },

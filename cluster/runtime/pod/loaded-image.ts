@@ -2,16 +2,20 @@
 // Upstream: containerd internal/cri/opts/spec_opts.go, WithProcessArgs.
 import { constants } from 'node:os';
 import { join } from 'node:path';
+import type { SecurityContext } from 'course/kit';
 import type { ClusterImages, RootLease } from '../image-store/cluster-images.ts';
 import type { ImageConfig } from '../image-store/image-config.ts';
 import type { LoadedImage } from '../image-store/image-store.ts';
 import { expandVariables } from '../images/expand-variables.ts';
+import type { FakedCapability } from '../shim/messages.ts';
 import type { ContainerImage, ContainerPlan, ImageContext } from './container-image.ts';
-import { resolveImageUser } from './image-user.ts';
+import { guessUser, resolveImageUser } from './image-user.ts';
 import { awaitListeningPorts } from './listening-ports.ts';
 import type { PodProcess } from './pod-process.ts';
 
 const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+/** The first and the last real-time signal, as container runtimes number them. */
+const realTimeSignals = { RTMIN: 34, RTMAX: 64 };
 
 /** Runs a real image with its own files. */
 export function createLoadedImage(
@@ -63,22 +67,40 @@ export function planContainer(
     ...podEnv,
   };
   const folder = join('/', container.workingDir || config.WorkingDir);
-  const start = { command: argv, env, folder };
-  const { uid, gid, home, fakesRoot, notice } = resolveImageUser(rootPath, {
-    imageUser: config.User,
-    securityContext,
-    start,
-  });
+  const user = resolveImageUser(rootPath, config.User, securityContext);
+  const fakedCapabilities = user.uid === 0 ? listKeptCapabilities(securityContext) : [];
+  // Without these capabilities, the switch should fail, as it does in a real container.
+  const canSwitch = fakedCapabilities.includes('SETUID') && fakedCapabilities.includes('SETGID');
+  const guess = (command: readonly string[]) =>
+    canSwitch && securityContext.runAsUser === undefined
+      ? guessUser(rootPath, { command, env, folder }, securityContext)
+      : undefined;
   return {
-    ...start,
-    env: { HOME: home, ...env },
-    image: { root, volumes: config.Volumes, fakesRoot },
-    // Even root gets a user namespace of its own, which keeps it away from the shim's files.
-    user: { uid, gid },
+    command: argv,
+    folder,
+    image: { root, volumes: config.Volumes, fakedCapabilities },
+    user,
+    getIdentity(command) {
+      const { uid, gid, home } = guess(command) ?? user;
+      return { user: { uid, gid }, env: { HOME: home, ...env } };
+    },
     files: [{ path: '/etc/hostname', text: `${hostname}\n` }],
     stopSignal: parseSignal(config.StopSignal),
-    notice,
+    notice: guess(argv)?.notice,
   };
+}
+
+/**
+ * Root has these three by default. Upstream: containerd internal/cri/opts/spec_linux_opts.go,
+ * WithCapabilities.
+ */
+function listKeptCapabilities({ capabilities, privileged }: SecurityContext): FakedCapability[] {
+  const has = (names: readonly string[] | undefined, name: string) =>
+    names?.some((each) => each.toUpperCase() === name);
+  const { add, drop } = (!privileged && capabilities) || {};
+  return (['CHOWN', 'SETGID', 'SETUID'] as const).filter(
+    (name) => !has(drop, name) && (!has(drop, 'ALL') || has(add, name)),
+  );
 }
 
 function parseEnv(entries: readonly string[]): Record<string, string> {
@@ -86,10 +108,12 @@ function parseEnv(entries: readonly string[]): Record<string, string> {
   return Object.fromEntries(pairs.filter((pair) => pair !== undefined));
 }
 
-/** Accepts `SIGQUIT`, `QUIT` and `3`. */
+/** Accepts `SIGQUIT`, `QUIT`, `3` and `SIGRTMIN+3`. */
 function parseSignal(text: string): number | undefined {
-  const name = `SIG${text.toUpperCase().replace(/^SIG/, '')}` as NodeJS.Signals;
-  return constants.signals[name] ?? (Number(text) || undefined);
+  const name = `SIG${text.toUpperCase().replace(/^SIG/, '')}`;
+  const [, base, offset = 0] = /^SIG(RTMIN|RTMAX)([+-]\d+)?$/.exec(name) ?? [];
+  if (base) return realTimeSignals[base as keyof typeof realTimeSignals] + Number(offset);
+  return constants.signals[name as NodeJS.Signals] ?? (Number(text) || undefined);
 }
 
 function listPorts(

@@ -1,5 +1,5 @@
 import { statfsSync } from 'node:fs';
-import type { Container } from 'course/kit';
+import type { Container, EphemeralContainer } from 'course/kit';
 import type {
   ContainerFiles,
   Eviction,
@@ -135,7 +135,10 @@ export class LocalPod {
     const isSharing = Object.keys(shared).length > 0;
     const turn = isSharing ? this.#lastSharingRun?.started : undefined;
     if (isSharing) this.#lastSharingRun = run;
-    run.execute(this.process, { files, folders, shared, readOnly, hostPathChecks }, turn);
+    const { sharesProcesses } = this.config;
+    const { targetContainerName: targetContainer } = container as EphemeralContainer;
+    const mounts = { files, folders, shared, readOnly, hostPathChecks };
+    run.execute(this.process, { ...mounts, sharesProcesses, targetContainer }, turn);
   }
 
   /** Returns the container's image, or the reason why it can't have one. */

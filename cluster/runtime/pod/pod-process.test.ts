@@ -30,7 +30,15 @@ const lateStreamShim = `
   process.send({ type: 'ready' });
 `;
 
-const command = { container: 'main', command: ['true'], env: {}, folder: '/', terminal: false };
+const command = {
+  container: 'main',
+  command: ['true'],
+  env: {},
+  folder: '/',
+  user: { uid: 0, gid: 0 },
+  terminal: false,
+  stdin: true,
+};
 
 async function startPod(shimSource: string): Promise<PodProcess> {
   const pod = new PodProcess({

@@ -3,6 +3,7 @@ import type { Socket as UdpSocket } from 'node:dgram';
 import { closeSync, openSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { PassThrough, type Writable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import type { ContainerFiles } from '#kubernetes-logic';
 import type {
   Command,
@@ -115,7 +116,7 @@ export class PodProcess {
     });
   }
 
-  /** False once the shim has exited, even if it was killed from inside the Pod. */
+  /** False once the shim has exited. */
   get isAlive(): boolean {
     return this.#child.connected;
   }
@@ -135,7 +136,7 @@ export class PodProcess {
     this.#send({ type: 'refresh-files', container, ...files });
   }
 
-  /** Starts a command in a container. Rejects if the program doesn't exist. */
+  /** Starts a command in a container. Rejects with the reason if it can't start. */
   async run(command: Command): Promise<RunningCommand> {
     const id = ++this.#lastRequestId;
     let terminationMessage: string | undefined;
@@ -145,17 +146,19 @@ export class PodProcess {
         resolve(code);
       }),
     );
-    const {
-      stdin,
-      stdout,
-      stderr,
-      pid = 0,
-    } = await this.#request(id, { type: 'run', id, ...command });
+    const { stdin, stdout, stderr, pid } = await this.#request(id, { type: 'run', id, ...command });
+    if (pid === undefined) {
+      stdin?.destroy();
+      const [output, errors] = await Promise.all(
+        [stdout, stderr].map((each) => each && text(each)),
+      );
+      throw new Error((errors ?? output!).replace(/^bwrap: /, '').trim());
+    }
     return {
       pid,
       exitCode,
       getTerminationMessage: () => terminationMessage,
-      // The command may exit before its stdin arrives here.
+      // The command may have no stdin, or exit before that arrives here.
       stdin: stdin ?? new PassThrough().resume(),
       stdout: stdout!,
       ...(stderr && { stderr }),

@@ -57,11 +57,12 @@ function planContainer(
     ...imageFiles(image, builtInCommand),
     ...environment.createWrappers(image, ip),
   ];
+  const user = resolveContainerUser(container, image);
   return {
     image: { files },
-    user: resolveContainerUser(container, image),
+    user,
+    getIdentity: () => ({ user, env }),
     command: containerCommand(container, image, builtInCommand, env),
-    env,
     folder,
     stopSignal: image.stopSignal,
   };

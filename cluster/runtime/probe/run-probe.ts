@@ -35,8 +35,7 @@ async function probeExec(
   command: string[],
   timeoutMs: number,
 ): Promise<void> {
-  const running = await pod.run({ ...run.command!, command, terminal: false });
-  running.stdin.end();
+  const running = await pod.run(run.describeCommand(command));
   const timeoutMessage = `command "${command.join(' ')}" timed out`;
   try {
     const [exitCode, output] = await withTimeout(timeoutMs, collectResult(running), timeoutMessage);

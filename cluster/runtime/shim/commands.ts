@@ -1,15 +1,17 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { closeSync } from 'node:fs';
+import type { Socket } from 'node:net';
 import { constants } from 'node:os';
-import type { Writable } from 'node:stream';
 import { sendEvent } from './daemon-channel.ts';
+import { planLaunch } from './launch.ts';
 import type { Command } from './messages.ts';
-import { closeWriteEnds, createOutputPipes } from './output-pipe.ts';
+import { Namespaces } from './namespaces.ts';
+import { closeWriteEnds, createInputPipe, createOutputPipes } from './pipes.ts';
 import { getProcessTree, listProcesses } from './process-table.ts';
 import type { ContainerRoot } from './rootfs/create-rootfs.ts';
-import { enterRootfs } from './rootfs/enter-rootfs.ts';
 import type { PodLayout } from './rootfs/pod-layout.ts';
 import { readTerminationMessage } from './rootfs/termination-message.ts';
-import { killTree, sendSignal } from './send-signal.ts';
+import { killInRoot, killTree, sendSignal } from './send-signal.ts';
 import { resizeTerminal } from './terminal.ts';
 import { entrypointLoopMessage, watchEntrypoint } from './watch-entrypoint.ts';
 
@@ -33,23 +35,31 @@ export class Commands {
   readonly #running = new Map<number, RunningProcess>();
   readonly #resizeTimers = new Map<number, NodeJS.Timeout>();
   readonly #layout: PodLayout;
+  readonly #namespaces: Namespaces | undefined;
 
   constructor(layout: PodLayout) {
     this.#layout = layout;
+    this.#namespaces = layout.system ? new Namespaces(layout.system) : undefined;
   }
 
   /** Starts a command and hands its streams to the daemon. */
-  run(id: number, container: ContainerRoot, options: Command): void {
-    const { terminal, stopSignal = 'SIGTERM' } = options;
-    const { argv, depth, env, cwd, inputs } = enterRootfs(container, options);
+  async run(id: number, container: ContainerRoot, command: Command): Promise<void> {
+    const { terminal, stdin: hasInput, stopSignal = 'SIGTERM' } = command;
+    const { argv, env, cwd, depth, ...launch } = await planLaunch(
+      container,
+      command,
+      this.#namespaces,
+    );
+    const inputPipe =
+      this.#namespaces && hasInput && !terminal ? await createInputPipe() : undefined;
     const pipes = createOutputPipes(this.#layout.home, terminal ? 1 : 2);
     const [out, err = out] = pipes;
     const child = spawn(argv[0]!, argv.slice(1), {
       stdio: [
-        'pipe',
+        inputPipe?.readEnd ?? (hasInput || terminal ? 'pipe' : 'ignore'),
         out?.writeEnd ?? 'pipe',
         err?.writeEnd ?? 'pipe',
-        ...inputs.map(() => 'pipe' as const),
+        ...launch.stdio,
       ],
       env,
       // Use a separate process group, so that it can be killed with all its children.
@@ -57,22 +67,25 @@ export class Commands {
       cwd,
     });
     closeWriteEnds(pipes);
+    if (inputPipe) closeSync(inputPipe.readEnd);
     child.once('error', ({ message }) => sendEvent({ type: 'failed', id, message }));
     const { pid } = child;
     if (pid === undefined) return;
-    for (const [index, input] of inputs.entries())
-      (child.stdio[3 + index] as Writable).on('error', () => {}).end(input);
-    this.#running.set(id, { pid, depth, stopSignal });
-    this.#watch(id, child, container);
-    const { stdin, stdout, stderr } = child;
+    child.once('exit', () => inputPipe?.stop());
+    const streams = child.stdio as unknown as Socket[];
+    const [stdin, stdout, stderr] = streams;
     // Node closes or drains these streams when the command exits, possibly before the daemon has
     // them.
     Object.assign(child, { stdin: null, stdout: null, stderr: null, stdio: [] });
-    sendEvent({ type: 'stream', id, name: 'stdin' }, stdin as never);
-    sendEvent({ type: 'stream', id, name: 'stdout' }, out?.reader ?? (stdout as never));
-    if (!terminal)
-      sendEvent({ type: 'stream', id, name: 'stderr' }, err?.reader ?? (stderr as never));
-    sendEvent({ type: 'running', id, pid });
+    sendEvent({ type: 'stream', id, name: 'stdin' }, inputPipe?.input ?? stdin ?? undefined);
+    sendEvent({ type: 'stream', id, name: 'stdout' }, out?.reader ?? stdout);
+    if (!terminal) sendEvent({ type: 'stream', id, name: 'stderr' }, err?.reader ?? stderr);
+    this.#running.set(id, { pid, depth, stopSignal });
+    const reported = launch.enter(streams).then(
+      () => sendEvent({ type: 'running', id, pid }),
+      () => sendEvent({ type: 'not-started', id }),
+    );
+    this.#watch(id, child, container, command, reported);
   }
 
   /** Sends a signal. As in a container runtime, SIGTERM goes only to the main process. */
@@ -100,33 +113,48 @@ export class Commands {
     for (const { pid } of this.#running.values()) killTree(pid);
   }
 
-  /** Reports the command's exit, and ends it if it would never get past its entrypoint. */
-  #watch(id: number, child: ChildProcess, { rootfs, root }: ContainerRoot): void {
+  /**
+   * Reports the command's exit once its start has been `reported`, and ends it if it would never
+   * get past its entrypoint.
+   */
+  #watch(
+    id: number,
+    child: ChildProcess,
+    container: ContainerRoot,
+    { isMain = false }: Command,
+    reported: Promise<void>,
+  ): void {
     let failure: string | undefined;
     const onLoop = () => {
       failure = entrypointLoopMessage;
       killTree(child.pid!);
     };
-    const stopWatching = root.fakesRoot ? watchEntrypoint(child.pid!, onLoop) : undefined;
-    child.once('exit', (code, signal) => {
+    const mayLoop = container.root.fakedCapabilities.includes('SETUID');
+    const stopWatching = mayLoop ? watchEntrypoint(child.pid!, onLoop) : undefined;
+    child.once('exit', async (code, signal) => {
       stopWatching?.();
-      const message = failure ?? readTerminationMessage(this.#layout, rootfs);
-      this.#handleExit(id, code ?? 128 + constants.signals[signal!], message);
+      this.#running.delete(id);
+      clearTimeout(this.#resizeTimers.get(id));
+      this.#resizeTimers.delete(id);
+      // With isolation, what an exec leaves in the background runs until its container exits.
+      if (isMain || !this.#namespaces) sendSignal(-child.pid!, 'SIGKILL');
+      await reported;
+      if (isMain && this.#namespaces) {
+        this.#namespaces.remove(container.rootfs.container);
+        killInRoot(container.root.path);
+      }
+      const message = failure ?? readTerminationMessage(this.#layout, container.rootfs);
+      const exitCode = code ?? 128 + constants.signals[signal!];
+      sendEvent({ type: 'ended', id, exitCode, ...(message && { message }) });
     });
-  }
-
-  /** Kills any processes that the command left behind, as happens when a container exits. */
-  #handleExit(id: number, exitCode: number, message: string): void {
-    const { pid } = this.#running.get(id)!;
-    this.#running.delete(id);
-    clearTimeout(this.#resizeTimers.get(id));
-    this.#resizeTimers.delete(id);
-    sendSignal(-pid, 'SIGKILL');
-    sendEvent({ type: 'ended', id, exitCode, ...(message && { message }) });
   }
 }
 
-/** Each process above the command's own has only one child. */
+/** Each process above the command's own started it first. An init may have adopted others since. */
 function findMainPid({ pid, depth }: RunningProcess): number {
-  return (depth > 0 && getProcessTree(pid, listProcesses())[depth]?.pid) || pid;
+  const processes = depth > 0 ? listProcesses() : [];
+  let current: number | undefined = pid;
+  for (let level = 0; level < depth; level++)
+    current = processes.find(({ parent }) => parent === current)?.pid;
+  return current ?? pid;
 }

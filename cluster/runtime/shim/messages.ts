@@ -42,8 +42,18 @@ export interface UnpackedImage {
   readonly root: string;
   /** The directories that the image declares as volumes. */
   readonly volumes: readonly string[];
-  /** Whether changing a file's owner or a process's user should pretend to work. */
-  readonly fakesRoot: boolean;
+  readonly fakedCapabilities: readonly FakedCapability[];
+}
+
+/** A capability whose system calls do nothing, but report success. */
+export type FakedCapability = 'CHOWN' | 'SETGID' | 'SETUID';
+
+/** Who a process runs as. */
+export interface User {
+  readonly uid: number;
+  readonly gid: number;
+  /** The user's name in the image, if it has one. */
+  readonly name?: string;
 }
 
 /** Describes the file system of one container. */
@@ -51,15 +61,12 @@ export interface Rootfs extends ContainerFiles, SharedFolders {
   readonly container: string;
   /** The image's files, which the container can modify. */
   readonly image: { readonly files: readonly ImageFile[] } | UnpackedImage;
-  /** The user that its processes run as. Defaults to the Pod's root, who may bind low ports. */
-  readonly user?:
-    | {
-        readonly uid: number;
-        readonly gid: number;
-        /** The user's name in the image, if it has one. */
-        readonly name?: string;
-      }
-    | undefined;
+  /** The user that its spec or its image names. */
+  readonly user: User;
+  /** Set if all of the Pod's containers share one PID namespace. */
+  readonly sharesProcesses?: boolean | undefined;
+  /** The container whose PID namespace an ephemeral container joins. */
+  readonly targetContainer?: string | undefined;
   /** If true, the container can write only to its volumes. */
   readonly isReadOnly?: boolean;
   /** The path in the container where it can write its termination message. */
@@ -73,7 +80,12 @@ export interface Command {
   readonly env: Readonly<Record<string, string>>;
   /** The working directory. */
   readonly folder: string;
+  readonly user: User;
   readonly terminal: boolean;
+  /** If false, and without a terminal, its input is /dev/null. */
+  readonly stdin: boolean;
+  /** Set for the container's own command, but not for exec, probes and hooks. */
+  readonly isMain?: boolean;
   /** The signal that asks it to stop, if that isn't SIGTERM. */
   readonly stopSignal?: NodeJS.Signals | number | undefined;
 }
@@ -104,6 +116,8 @@ export type ShimEvent =
   | { readonly type: 'stream'; readonly id: number; readonly name: StreamName }
   /** Sent after all of the command's streams. `pid` is the PID inside the Pod. */
   | { readonly type: 'running'; readonly id: number; readonly pid: number }
+  /** Sent instead of `running` if bubblewrap couldn't set up the container. Its output says why. */
+  | { readonly type: 'not-started'; readonly id: number }
   | {
       readonly type: 'ended';
       readonly id: number;

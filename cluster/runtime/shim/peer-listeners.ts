@@ -16,6 +16,8 @@ const backlog = 1;
  */
 export class PeerListeners {
   readonly #open = new Map<string, { close(): void }>();
+  /** What was last written to each DNS file. */
+  readonly #written = new Map<string, string>();
   readonly #layout: PodLayout;
   #peers: readonly PeerPort[] = [];
   #redirects: PortRedirects | undefined;
@@ -28,9 +30,8 @@ export class PeerListeners {
 
   /** Listens for new peers, stops listening for removed ones, and writes the DNS files. */
   update({ peers, hosts, resolvConf }: PodNetworkConfig): void {
-    // Write in place, because containers have these files bind-mounted.
-    writeFileSync(getHostsPath(this.#layout), hosts);
-    if (resolvConf) writeFileSync(getResolvConfPath(this.#layout), resolvConf);
+    this.#write(getHostsPath(this.#layout), hosts);
+    if (resolvConf) this.#write(getResolvConfPath(this.#layout), resolvConf);
     this.#peers = peers;
     if (this.#layout.system) this.#listen(peers);
   }
@@ -46,6 +47,12 @@ export class PeerListeners {
     onClosed();
     this.#redirects = redirects;
     this.#listen(this.#peers);
+  }
+
+  /** Writes in place, because containers have the file mounted. They may also have edited it. */
+  #write(path: string, text: string): void {
+    if (this.#written.get(path) !== text) writeFileSync(path, text);
+    this.#written.set(path, text);
   }
 
   #listen(peers: readonly PeerPort[]): void {

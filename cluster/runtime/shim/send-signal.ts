@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import { getProcessTree, listProcesses } from './process-table.ts';
 
 /**
@@ -21,5 +22,33 @@ export function killTree(root: number): void {
   for (const pid of [root, ...descendants.map((each) => each.pid)]) {
     sendSignal(-pid, 'SIGKILL');
     sendSignal(pid, 'SIGKILL');
+  }
+}
+
+/**
+ * Kills every process that has this directory as its root. Linux does that when a container's PID 1
+ * exits, but a container that shares a PID namespace has none.
+ */
+export function killInRoot(path: string): void {
+  const root = identify(path);
+  const killed = new Set<number>();
+  // A process may start another one while we list them.
+  for (let previousSize = -1; root && killed.size > previousSize; ) {
+    previousSize = killed.size;
+    for (const { pid } of listProcesses()) {
+      if (identify(`/proc/${pid}/root`) !== root) continue;
+      sendSignal(pid, 'SIGKILL');
+      killed.add(pid);
+    }
+  }
+}
+
+function identify(path: string): string | undefined {
+  try {
+    const { dev, ino } = statSync(path, { bigint: true });
+    return `${dev}:${ino}`;
+  } catch {
+    // The process has exited in the meantime.
+    return undefined;
   }
 }

@@ -18,9 +18,9 @@ export function runShim(layout: PodLayout): void {
   const peerListeners = new PeerListeners(layout);
   /** By container name. Holds the error if the rootfs couldn't be created. */
   const rootfsByContainer = new Map<string, ContainerRoot | Error>();
-  process.on('message', (request: ShimRequest) => {
+  process.on('message', async (request: ShimRequest) => {
     try {
-      handleRequest(request);
+      await handleRequest(request);
     } catch (error) {
       if ('id' in request)
         sendEvent({ type: 'failed', id: request.id, message: (error as Error).message });
@@ -32,13 +32,13 @@ export function runShim(layout: PodLayout): void {
   });
   sendEvent({ type: 'ready' });
 
-  function handleRequest(request: ShimRequest): void {
+  async function handleRequest(request: ShimRequest): Promise<void> {
     if (request.type === 'create-rootfs')
       rootfsByContainer.set(request.container, tryCreateRootfs(layout, request));
     else if (request.type === 'refresh-files')
       refreshMountedFiles(getRootfs(request.container), request);
     else if (request.type === 'run')
-      commands.run(request.id, getRootfs(request.container), request);
+      await commands.run(request.id, getRootfs(request.container), request);
     else if (request.type === 'signal') commands.signal(request.id, request.signal);
     else if (request.type === 'resize') commands.resize(request.id, request.columns, request.rows);
     else if (request.type === 'dial') dial(layout, request);

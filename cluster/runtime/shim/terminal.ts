@@ -17,7 +17,7 @@ export function withTerminal(command: readonly string[]): string[] {
   const { error, status } = spawnSync('script', ['--version'], { stdio: 'ignore' });
   if (error)
     throw new Error(
-      'a terminal needs the "script" program, which isn\'t installed. Leave out -t, or install it: sudo apt install bsdutils',
+      'a terminal needs the "script" program, which isn\'t installed. Leave out -t, or install it. Its package is bsdutils on Debian and Ubuntu, and util-linux-script on Fedora',
     );
   if (status !== 0) return ['bash', '--norc', '-c', bsdScript, 'bash', ...command];
   return ['script', '-qefc', `exec ${command.map(quoteShellArg).join(' ')}`, '/dev/null'];

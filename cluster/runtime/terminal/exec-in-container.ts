@@ -11,12 +11,12 @@ import type { PodProcess, RunningCommand } from '../pod/pod-process.ts';
  */
 export async function execInContainer(
   pod: PodProcess,
-  { command }: ContainerRun,
+  run: ContainerRun,
   { command: argv, stdin, stdout: wantsOutput, stderr: wantsErrors, tty }: TerminalConnection,
 ): Promise<TerminalProcess> {
-  const env = { ...command!.env, ...(tty && { TERM: 'xterm' }), ...getTarEnv(argv) };
-  const running = await pod.run({ ...command!, command: argv, env, terminal: tty });
-  if (!stdin && !tty) running.stdin.end();
+  const command = run.describeCommand(argv);
+  const env = { ...command.env, ...(tty && { TERM: 'xterm' }), ...getTarEnv(argv) };
+  const running = await pod.run({ ...command, env, stdin, terminal: tty });
   const { stdout, stderr = Readable.from([]) } = running;
   if (!wantsOutput) stdout.resume();
   if (!wantsErrors) stderr.resume();

@@ -43,6 +43,8 @@ export interface PodSandboxConfig {
   readonly dnsConfig?: PodDNSConfig;
   /** Whether its containers mount anything from the machine's disk. */
   readonly disk?: true;
+  /** Whether its containers share one PID namespace. */
+  readonly sharesProcesses?: true;
   /** The most memory that its containers may use together, in bytes. */
   readonly memoryLimit?: number;
 }

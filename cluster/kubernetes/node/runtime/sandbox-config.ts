@@ -14,6 +14,7 @@ export function getSandboxConfig({ metadata, spec }: Pod): PodSandboxConfig {
     ...(volumes.some((each) => each.hostPath ?? each.persistentVolumeClaim ?? each.ephemeral) && {
       disk: true,
     }),
+    ...(spec?.shareProcessNamespace && { sharesProcesses: true }),
     ...(memoryLimit > 0 && { memoryLimit }),
   };
 }

@@ -17,6 +17,7 @@ function mount(folders: readonly string[], files: readonly MountedFile[]) {
   const rootfs = {
     container: 'app',
     image: { files: [] },
+    user: { uid: 0, gid: 0 },
     shared: {},
     terminationMessagePath,
     folders,

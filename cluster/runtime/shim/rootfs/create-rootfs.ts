@@ -39,6 +39,9 @@ export function createRootfs(layout: PodLayout, rootfs: Rootfs): ContainerRoot {
   rmSync(getMountedFilesPath(layout, rootfs.container), { recursive: true, force: true });
   resolveVolumeMounts(layout, rootfs);
   root.create();
+  // Root may listen on port 80. As with Docker and containerd 2, so may any user of a real image.
+  if (layout.system && ('root' in image || rootfs.user.uid === 0))
+    writeFileSync('/proc/sys/net/ipv4/ip_unprivileged_port_start', '0');
   if (!existsSync(getHostsPath(layout)))
     writeFileSync(getHostsPath(layout), '127.0.0.1 localhost\n');
   if (!existsSync(getResolvConfPath(layout))) writeFileSync(getResolvConfPath(layout), '');

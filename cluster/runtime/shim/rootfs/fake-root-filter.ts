@@ -1,15 +1,26 @@
 // A container has only one user, so the kernel rejects every attempt to change a file's owner or a
 // process's user. Servers such as nginx treat that as fatal. Under this seccomp filter, those system
 // calls do nothing and report success. It can't grant anything, because they never run.
+import type { FakedCapability } from '../messages.ts';
 
 /**
- * Each processor's audit architecture, and its numbers for the `chown`, `setuid`, `setgid` and
- * `setgroups` families. Upstream: linux arch/x86/entry/syscalls/syscall_64.tbl and
+ * Each processor's audit architecture, and its numbers for the system calls that need each
+ * capability. Upstream: linux arch/x86/entry/syscalls/syscall_64.tbl and
  * include/uapi/asm-generic/unistd.h.
  */
 const processors = {
-  x64: { id: 0xc000003e, calls: [92, 93, 94, 105, 106, 113, 114, 116, 117, 119, 122, 123, 260] },
-  arm64: { id: 0xc00000b7, calls: [54, 55, 143, 144, 145, 146, 147, 149, 151, 152, 159] },
+  x64: {
+    id: 0xc000003e,
+    CHOWN: [92, 93, 94, 260],
+    SETGID: [106, 114, 116, 119, 123],
+    SETUID: [105, 113, 117, 122],
+  },
+  arm64: {
+    id: 0xc00000b7,
+    CHOWN: [54, 55],
+    SETGID: [143, 144, 149, 152, 159],
+    SETUID: [145, 146, 147, 151],
+  },
 };
 
 // Where the kernel puts these values in `struct seccomp_data`.
@@ -20,11 +31,12 @@ const allow = 0x7fff0000;
 const pretendSuccess = 0x00050000;
 
 /** Compiles the filter for this computer, as classic BPF. */
-export function createFakeRootFilter(): Buffer {
-  const { id, calls } = processors[process.arch as keyof typeof processors];
+export function createFakeRootFilter(capabilities: readonly FakedCapability[]): Buffer {
+  const processor = processors[process.arch as keyof typeof processors];
+  const calls = capabilities.flatMap((name) => processor[name]);
   return Buffer.concat([
     load(processorOffset),
-    skipIfEqual(id, 1, 0),
+    skipIfEqual(processor.id, 1, 0),
     finish(allow),
     load(callOffset),
     ...calls.flatMap((call) => [skipIfEqual(call, 0, 1), finish(pretendSuccess)]),

@@ -22,6 +22,14 @@ export interface SystemFolders {
   readonly links: Readonly<Record<string, string>>;
 }
 
+/** Returns the bubblewrap arguments that make the host's programs available. */
+export function bindSystemFolders({ bound, links }: SystemFolders): string[] {
+  return [
+    ...bound.flatMap((path) => ['--ro-bind', path, path]),
+    ...Object.entries(links).flatMap(([path, to]) => ['--symlink', to, path]),
+  ];
+}
+
 /** Everything that a container sees of the host. */
 export interface HostMounts extends SystemFolders {
   /** The directory with our built-in programs. */
@@ -30,10 +38,9 @@ export interface HostMounts extends SystemFolders {
 
 /**
  * Where the shim sees the roots of loaded images, and the directory on disk for their containers'
- * writable layers. Only the shim can enter `folder`.
+ * writable layers.
  */
 export const imagePaths = {
-  folder: '/images',
   roots: '/images/roots',
   scratch: '/images/scratch',
 };

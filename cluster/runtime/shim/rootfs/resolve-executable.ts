@@ -1,23 +1,37 @@
+import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { canRun } from '../../images/has-program.ts';
 import type { Command, Rootfs } from '../messages.ts';
+import type { ImageRoot } from './image-root.ts';
 import { getMountedFilesPath, type PodLayout } from './pod-layout.ts';
 import { resolveVolumeMounts } from './volume.ts';
 
-/** Looks for a program as `execvp` does. `exists` receives paths in the container. */
-export function hasExecutable(
-  name: string,
-  { env, folder }: Command,
-  exists: (path: string) => boolean,
-): boolean {
-  const folders = name.includes('/') ? [''] : (env.PATH ?? '').split(':');
-  return folders.some((each) => exists(resolve(folder, each, name)));
+/** A command's program. */
+export interface Executable {
+  /** The name to run it by. */
+  readonly name: string;
+  /** Its path in the container. */
+  readonly path: string;
 }
 
-/** Creates the error that a container runtime reports for a program that doesn't exist. */
-export function missingExecutableError(name: string): Error {
-  const hasFolder = name.includes('/');
-  const reason = hasFolder ? 'no such file or directory' : 'executable file not found in $PATH';
-  return new Error(`exec: "${name}": ${reason}`);
+/** Looks for a command's program as `execvp` does. Throws a container runtime's error. */
+export function resolveExecutable(root: ImageRoot, { command, env, folder }: Command): Executable {
+  const [given = ''] = command;
+  const candidates = root.listProgramNames(given).flatMap((name) => {
+    const folders = name.includes('/') ? [''] : (env.PATH ?? '').split(':');
+    return folders.map((each) => ({ name, path: resolve(folder, each, name) }));
+  });
+  const found = candidates.find(({ path }) => isProgram(root.locate(path)));
+  if (found) return found;
+  if (!given.includes('/')) throw new Error(`exec: "${given}": executable file not found in $PATH`);
+  const exists = existsSync(root.locate(resolve(folder, given)));
+  throw new Error(
+    `exec: "${given}": ${exists ? 'permission denied' : 'no such file or directory'}`,
+  );
+}
+
+function isProgram(path: string): boolean {
+  return canRun(path) && statSync(path).isFile();
 }
 
 /** If a path in a container is in a volume, returns the path that the shim sees. */

@@ -1,14 +1,12 @@
 import { appendFileSync, existsSync, mkdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { removeTree } from '../../../../platform/index.ts';
-import { canRun } from '../../images/has-program.ts';
-import type { Command, ImageFile, Rootfs } from '../messages.ts';
-import { withTerminal } from '../terminal.ts';
+import type { ImageFile, Rootfs, User } from '../messages.ts';
 import { writeMountedFile } from './atomic-writer.ts';
-import type { EnterRoot, ImageRoot, Launch } from './image-root.ts';
+import type { BindMount, ImageRoot } from './image-root.ts';
 import { createOverlays, findOverlays, hostFolder, type Overlay } from './overlays.ts';
 import { getRootfsPath, type PodLayout } from './pod-layout.ts';
-import { findInVolumes, hasExecutable, missingExecutableError } from './resolve-executable.ts';
+import { findInVolumes } from './resolve-executable.ts';
 import { listMounts, resolveVolumeMounts } from './volume.ts';
 
 /**
@@ -27,7 +25,9 @@ const standardFolder = /^(\/usr(\/local)?)?\/s?bin$/;
  * Without isolation, it's an ordinary directory and volumes are symlinks in it.
  */
 export class SuppliedRoot implements ImageRoot {
-  readonly fakesRoot = false;
+  readonly hasHostPrograms = true;
+  readonly runsAsPidOne = false;
+  readonly fakedCapabilities = [];
   readonly #layout: PodLayout;
   readonly #rootfs: Rootfs;
   readonly #files: readonly ImageFile[];
@@ -62,13 +62,13 @@ export class SuppliedRoot implements ImageRoot {
     }
   }
 
-  listMounts(): string[] {
+  listMounts(): BindMount[] {
     const { bound, supplied } = this.#layout.system!;
     return [
-      ...[...bound, supplied].flatMap((path) => ['--ro-bind', path, path]),
+      ...[...bound, supplied].map((path) => ({ source: path, target: path, isReadOnly: true })),
       ...this.#overlays.flatMap(({ path, folder }) => [
-        ...['--ro-bind', path, join(hostFolder, path)],
-        ...[this.#rootfs.isReadOnly ? '--ro-bind' : '--bind', folder, path],
+        { source: path, target: join(hostFolder, path), isReadOnly: true },
+        { source: folder, target: path, isReadOnly: this.#rootfs.isReadOnly ?? false },
       ]),
     ];
   }
@@ -86,33 +86,23 @@ export class SuppliedRoot implements ImageRoot {
    * An image can't add programs to the host's directories, so a missing `/bin/ash` or
    * `/usr/sbin/nginx` is looked up in PATH.
    */
-  resolveExecutable(command: Command): string {
-    const [name = ''] = command.command;
-    // Host programs have the same path for the shim as for its containers.
-    const exists = (path: string) =>
-      canRun(findInVolumes(this.#layout, this.#rootfs, path) ?? join(this.path, path)) ||
-      canRun(path);
-    const names = standardFolder.test(dirname(name)) ? [name, basename(name)] : [name];
-    const found = names.find((each) => hasExecutable(each, command, exists));
-    if (found === undefined) throw missingExecutableError(name);
-    return found;
+  listProgramNames(name: string): string[] {
+    return standardFolder.test(dirname(name)) ? [name, basename(name)] : [name];
   }
 
-  withTerminal(command: readonly string[], enter: EnterRoot): Launch {
-    return { argv: enter(withTerminal(command)), depth: 1 };
+  /** Host programs have the same path for the shim as for its containers. */
+  locate(path: string): string {
+    const own = join(this.findBaseFolder(path), path);
+    return findInVolumes(this.#layout, this.#rootfs, path) ?? (existsSync(own) ? own : path);
   }
 }
 
-function addSystemFiles(
-  root: string,
-  links: Readonly<Record<string, string>>,
-  user: Rootfs['user'],
-): void {
+function addSystemFiles(root: string, links: Readonly<Record<string, string>>, user: User): void {
   for (const [path, target] of Object.entries(links)) {
     if (!existsSync(join(root, path))) symlinkSync(target, join(root, path));
   }
   for (const [path, text] of Object.entries(systemFiles)) writeMountedFile(root, { path, text });
-  if (!user?.name) return;
+  if (!user.name) return;
   const { name, uid, gid } = user;
   appendFileSync(join(root, 'etc/passwd'), `${name}:x:${uid}:${gid}::/tmp:/bin/sh\n`);
   appendFileSync(join(root, 'etc/group'), `${name}:x:${gid}:\n`);

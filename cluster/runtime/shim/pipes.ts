@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { closeSync, constants, openSync, unlinkSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { join } from 'node:path';
+import { type Cat, startCat } from './start-cat.ts';
 
 /** A pipe for a command's output. */
 export interface OutputPipe {
@@ -10,7 +11,22 @@ export interface OutputPipe {
   readonly writeEnd: number;
 }
 
+/** A pipe for a command's input, which `cat` fills from a socket. */
+export interface InputPipe extends Cat {
+  /** The descriptor for the command. Close it here once the command has been spawned. */
+  readonly readEnd: number;
+}
+
 let pipeCount = 0;
+
+/**
+ * Creates a pipe that a command can open as `/dev/stdin`. With a named pipe, that would block once
+ * the input has ended.
+ */
+export async function createInputPipe(): Promise<InputPipe> {
+  const cat = await startCat(['sh', '-c', '"$@" | :', 'sh']);
+  return { ...cat, readEnd: openSync(`/proc/${cat.pid}/fd/1`, 'r') };
+}
 
 /**
  * Creates named pipes in a directory, or returns an empty array if the host can't. Node would give
