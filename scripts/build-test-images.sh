@@ -40,6 +40,8 @@ fi
 
 unpack_package busybox-static
 cp "$(find busybox-static -type f -name busybox -path '*/bin/*')" context/
+# test/oracle/containers/ packs its own images.
+install -m 755 context/busybox "$archives/"
 # Debian's busybox can't receive UDP. This netcat can, and it's also linked dynamically.
 unpack_package netcat-traditional
 install -D "$(find netcat-traditional -type f -name nc.traditional)" context/netcat/bin/netcat

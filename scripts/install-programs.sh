@@ -7,6 +7,8 @@ export DEBIAN_FRONTEND=noninteractive
 apt-get update -qq
 apt-get install -y -qq --no-install-recommends etcd-server etcd-client bubblewrap iproute2 iptables nftables procps \
   git zip unzip tmux zsh fish ksh mksh curl wget bind9-dnsutils postgresql >/dev/null
+# Docker's own packages provide a runc, and conflict with this one.
+command -v runc >/dev/null || apt-get install -y -qq --no-install-recommends runc >/dev/null
 # The tests start their own servers, so stop the ones that these packages start. Leave an earlier installation alone.
 for service in mariadb redis-server; do
   [ ! -e /etc/init.d/$service ] || continue
@@ -22,9 +24,8 @@ if [ "${1:-}" = --nightly ] && ! command -v firefox >/dev/null; then
 fi
 if [ "${1:-}" = --nightly ]; then
   apt-get install -y -qq --no-install-recommends net-tools openssl perl >/dev/null
-  # For the dev container's test. Docker's own packages provide a runc, and conflict with this one.
+  # For the dev container's test.
   apt-get install -y -qq --no-install-recommends catatonit debian-archive-keyring >/dev/null
-  command -v runc >/dev/null || apt-get install -y -qq --no-install-recommends runc >/dev/null
   # WebKitGTK stands in for Safari. It has no headless mode, so it needs a virtual display.
   apt-get install -y -qq --no-install-recommends webkit2gtk-driver xvfb >/dev/null || echo "WebKit cannot be installed here."
   # Debian 12's git can't read a reftable. Only those tests use this one, so it isn't on the PATH.

@@ -2,9 +2,11 @@ import { existsSync } from 'node:fs';
 import { findOnPath } from '../../grader/sandbox/host.ts';
 import { reportSkipped } from './report-skipped.ts';
 
+export const testImageFolder = '/usr/local/share/course-test-images';
+
 /** Returns where `scripts/build-test-images.sh` saves an image such as `shop:1`. */
 export function getArchive(image: string): string {
-  return `/usr/local/share/course-test-images/${image.replace(':', '-')}.tar`;
+  return `${testImageFolder}/${image.replace(':', '-')}.tar`;
 }
 
 /** Reports a skip unless these images have been built. */

@@ -38,6 +38,10 @@ export class ImageCluster extends LiveWorkspace {
     return this.#runLoad([getArchive(image), ...options]);
   }
 
+  loadArchive(path: string): string {
+    return this.#runLoad([path]);
+  }
+
   removeImage(name: string): string {
     return this.#runLoad(['--remove', name]);
   }
