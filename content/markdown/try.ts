@@ -5,7 +5,16 @@ import type { TryBlock } from '../lesson.ts';
  * The commands that a lesson may ask readers to run. Anything else depends on the shell and differs
  * between machines.
  */
-const allowedCommands = ['kubectl', 'etcdctl', 'curl', 'dig', 'npx course', 'export', 'printf'];
+const allowedCommands = [
+  'kubectl',
+  'etcdctl',
+  'curl',
+  'dig',
+  'bwrap',
+  'npx course',
+  'export',
+  'printf',
+];
 
 /**
  * Parses a `try` fence: commands after `$ `, each followed by its output. In the output, `…`

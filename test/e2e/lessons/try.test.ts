@@ -28,6 +28,7 @@ describe('commands print what the lesson says as an unprivileged user without bu
     it.runIf(canTry(lesson))(lesson.id, tierOf(lesson.id), async () => {
       const cluster = new LessonCluster(kubectl, false);
       onTestFinished(() => cluster.close());
-      for (const steps of lesson.fences) expect(await cluster.runSteps(steps)).toBeNull();
+      const fences = lesson.fences.filter(([first]) => !first!.command.startsWith('bwrap '));
+      for (const steps of fences) expect(await cluster.runSteps(steps)).toBeNull();
     });
 });
