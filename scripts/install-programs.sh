@@ -33,6 +33,7 @@ if [ "${1:-}" = --nightly ]; then
     micromamba create -y -q --always-copy -p /usr/local/lib/newer-git --override-channels -c conda-forge 'git>=2.45' ||
     echo "A newer git cannot be installed here: it needs micromamba and conda-forge."
   bash "$(dirname "$0")/install-newer-fish.sh" || echo "A newer fish cannot be installed here: it needs Debian's archive."
+  bash "$(dirname "$0")/install-other-bubblewraps.sh" || echo "Other bubblewraps cannot be installed here: they need Debian's archive."
   apt-get install -y -qq --no-install-recommends nano vim vim-tiny neovim emacs-nox micro kakoune joe mc >/dev/null
   tools=/usr/local/lib/course-test-tools
   if [ -x "$tools/bin/hx" ] ||

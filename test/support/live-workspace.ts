@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { HttpsBackend } from '../../cluster/client/https-backend.ts';
 import { ClusterFolder } from '../../cluster/daemon/cluster-folder.ts';
@@ -10,6 +11,7 @@ import { stopCluster } from '../../cluster/daemon/stop-cluster.ts';
 import type { Certificates } from '../../cluster/servers/certificates/certificates.ts';
 import type { EtcdCertificates } from '../../cluster/servers/certificates/etcd-certificates.ts';
 import { ensureEtcdCertificates } from '../../cluster/servers/certificates/etcd-files.ts';
+import { builtFile } from '../../grader/bundle/built-file.ts';
 import { listDescendants } from '../../grader/sandbox/process-tree.ts';
 import { reserveNetwork } from './own-network.ts';
 
@@ -62,10 +64,22 @@ export class LiveWorkspace {
       if (before === undefined) delete process.env.XDG_STATE_HOME;
       else process.env.XDG_STATE_HOME = before;
     }
-    this.#cluster = (await findCluster(this.root))!;
-    this.#api?.backend.close();
-    this.#api = new ClusterClient(new HttpsBackend(this.#cluster.apiserver, this.certificates));
+    await this.#connect();
     return remarks;
+  }
+
+  /**
+   * Runs `course cluster up` with another build of bubblewrap. Pods ignore our PATH, so this binds
+   * it over the system's in a private mount namespace, which needs root.
+   */
+  async upWithBubblewrap(program: string): Promise<void> {
+    const script = 'mount --bind "$0" /usr/bin/bwrap && exec "$@"';
+    const up = [process.execPath, builtFile('course.js'), 'cluster', 'up'];
+    await execa('unshare', ['--mount', 'sh', '-c', script, program, ...up], {
+      cwd: this.root,
+      env: { XDG_STATE_HOME: this.#home },
+    });
+    await this.#connect();
   }
 
   /** Does what `course cluster down` does. */
@@ -112,6 +126,12 @@ export class LiveWorkspace {
   async remove(): Promise<void> {
     await this.down();
     rmSync(this.#home, { recursive: true, force: true });
+  }
+
+  async #connect(): Promise<void> {
+    this.#cluster = (await findCluster(this.root))!;
+    this.#api?.backend.close();
+    this.#api = new ClusterClient(new HttpsBackend(this.#cluster.apiserver, this.certificates));
   }
 
   #recordProcesses(): void {

@@ -1,6 +1,6 @@
 // Runs the table of container behaviors as Pods. test/oracle/containers/runc.test.ts checks its
 // answers against a real runtime.
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Container, PodSpec } from 'course/kit';
 import { afterAll, beforeAll, describe, it, vi } from 'vitest';
@@ -17,31 +17,48 @@ import {
 } from '../../../oracle/containers/behavior.ts';
 import { behaviors } from '../../../oracle/containers/behaviors.ts';
 import { hasBusybox, images, packLayer } from '../../../oracle/containers/images.ts';
+import { nightly } from '../../../support/nightly.ts';
+import { reportSkipped } from '../../../support/report-skipped.ts';
 import { hasPrograms } from '../../../support/test-images.ts';
 import { canRunImages, createPod, ImageCluster } from './image-cluster.ts';
 
 let cluster: ImageCluster;
 
 describe.skipIf(!canRunImages || !hasPrograms('script') || !hasBusybox())('in a Pod', () => {
+  describe("with this system's bubblewrap", () => testBehaviors(() => cluster.up()));
+
+  for (const version of ['0.8', '0.12']) {
+    const program = `/usr/local/lib/other-bubblewraps/${version}/bwrap`;
+    describe(`with bubblewrap ${version}`, nightly, () => {
+      if (existsSync(program) && process.getuid?.() === 0) {
+        testBehaviors(() => cluster.upWithBubblewrap(program));
+        return;
+      }
+      it('can run here', ({ skip }) => {
+        reportSkipped(`bubblewrap ${version} needs root and install-programs.sh --nightly`);
+        skip();
+      });
+    });
+  }
+});
+
+function testBehaviors(startCluster: () => Promise<unknown>): void {
   beforeAll(async () => {
     cluster = new ImageCluster();
     const archive = join(cluster.root, 'images.tar');
     writeFileSync(archive, await packImages());
     cluster.loadArchive(archive);
-    await cluster.up();
+    await startCluster();
   });
   afterAll(() => cluster.remove());
 
   for (const behavior of behaviors) {
     const { title, expected, difference } = behavior;
-    it.concurrent(
-      difference ? `it's a known limit that not: ${title}` : title,
-      async ({ expect }) => {
-        expect(await runBehavior(startPod, behavior)).toBe(difference?.answer ?? expected);
-      },
-    );
+    it.concurrent(difference ? `only with runc: ${title}` : title, async ({ expect }) => {
+      expect(await runBehavior(startPod, behavior)).toBe(difference?.answer ?? expected);
+    });
   }
-});
+}
 
 async function packImages(): Promise<Buffer> {
   const layers = [await packLayer()];
