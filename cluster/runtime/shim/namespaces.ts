@@ -3,7 +3,7 @@ import { openSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import type { Command, Rootfs, User } from './messages.ts';
-import { createUser } from './rootfs/enter-rootfs.ts';
+import { aliasProgram, createUser } from './rootfs/enter-rootfs.ts';
 import { bindSystemFolders, type SystemFolders } from './rootfs/pod-layout.ts';
 import { startCat } from './start-cat.ts';
 
@@ -20,9 +20,6 @@ export interface Init {
   /** Absent unless it runs in one of the container's user namespaces. */
   readonly user?: User | undefined;
 }
-
-/** PID 1 for `shareProcessNamespace`. Linux reaps the children of a process that ignores SIGCHLD. */
-const pauseCommand = ['env', '--ignore-signal=CHLD', 'sleep', 'infinity'];
 
 /**
  * The namespaces of an isolated Pod's containers. Each has a PID namespace of its own, unless its
@@ -83,10 +80,18 @@ export async function readChildPid(info: Readable): Promise<number> {
   return ((await json(info)) as { 'child-pid': number })['child-pid'];
 }
 
+/**
+ * Starts PID 1 for `shareProcessNamespace`. It only has to wait, which `grep` does on an input that
+ * never comes. Linux reaps the children of a process that ignores SIGCHLD.
+ */
 async function startPause(system: SystemFolders): Promise<Init> {
-  const options = ['--unshare-pid', '--as-pid-1', '--cap-drop', 'ALL', '--info-fd', '3'];
-  const { stdio } = spawn('bwrap', [...options, ...bindSystemFolders(system), ...pauseCommand], {
-    stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
+  const args = [
+    ...['--unshare-pid', '--as-pid-1', '--cap-drop', 'ALL', '--info-fd', '3'],
+    ...[...bindSystemFolders(system), ...aliasProgram('grep', '/pause')],
+    ...['sh', '-c', 'trap "" CHLD; exec /pause ""'],
+  ];
+  const { stdio } = spawn('bwrap', args, {
+    stdio: ['pipe', 'ignore', 'ignore', 'pipe'],
     env: { PATH: process.env.PATH },
   });
   return { pid: await readChildPid(stdio[3] as Readable) };

@@ -1,4 +1,5 @@
 import { mkdirSync } from 'node:fs';
+import { closeInheritedFiles } from './close-inherited.ts';
 import { Commands } from './commands.ts';
 import { onDaemonExit, sendEvent } from './daemon-channel.ts';
 import { dial, dialDatagrams } from './dial.ts';
@@ -12,6 +13,7 @@ import type { PodLayout } from './rootfs/pod-layout.ts';
  * processes like a runtime shim. It exits when the daemon does.
  */
 export function runShim(layout: PodLayout): void {
+  if (layout.system) closeInheritedFiles();
   mkdirSync(layout.home, { recursive: true });
   process.chdir(layout.home);
   const commands = new Commands(layout);

@@ -90,7 +90,7 @@ export function enterRootfs(
   const staged = (index: number) => `/mounts/${index}`;
   const stageOptions = [
     ...bindSystemFolders(layout.system!),
-    ...['--symlink', locateProgram('bwrap', process.env.PATH!.split(':'))!, initPath],
+    ...aliasProgram('bwrap', initPath),
     ...['--proc', '/proc', '--dev-bind', '/dev', '/dev', '--dir', '/tmp'],
     ...mounts.flatMap((mount, index) => bind({ ...mount, target: staged(index) })),
     ...entry.stage,
@@ -103,6 +103,7 @@ export function enterRootfs(
     ...(filter ? ['--seccomp', `${fds.filter}`] : []),
     ...mounts.flatMap(({ target }, index) => bind({ source: staged(index), target })),
     ...entry.container,
+    ...['--ro-bind', '/proc/sys', root.resolve('/proc/sys')],
     // Container runtimes create the working directory if the image lacks it.
     ...['--dir', root.resolve(command.folder), '--chdir', command.folder],
     ...(rootfs.isReadOnly ? ['--remount-ro', '/'] : []),
@@ -156,6 +157,11 @@ function enterWithStagedTerminal(
 /** Returns the options for a user namespace in which the Pod's root appears as this user. */
 export function createUser({ uid, gid }: User): string[] {
   return ['--unshare-user', '--uid', `${uid}`, '--gid', `${gid}`];
+}
+
+/** Returns the options that give one of the host's programs another path, and so another name. */
+export function aliasProgram(name: string, path: string): string[] {
+  return ['--symlink', locateProgram(name, process.env.PATH!.split(':'))!, path];
 }
 
 /** A mount keeps its source's restrictions, so `--dev-bind` only allows devices in `/dev`. */

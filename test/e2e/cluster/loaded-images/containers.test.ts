@@ -173,7 +173,6 @@ describe.skipIf(!canRunImages || !hasImages('shop:1', 'shop:2'))('a loaded image
     expect(await cluster.exec('back', 'cat /srv/motd /srv/hard /srv/static/new')).toBe(
       'second\nnew\nnew',
     );
-    // The shim is in the same PID namespace, and its root has the unpacked images.
     const listRoots = 'for root in /proc/[0-9]*/root; do test -d $root/usr && echo $root; done; :';
     expect(await cluster.exec('vault', listRoots)).toBe('');
   });
