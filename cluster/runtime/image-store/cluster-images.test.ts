@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { ImageFiles } from 'course/kit';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { mergeLayers } from '#reference/kubelet/image-store';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { chooseRootsFolder } from './choose-roots-folder.ts';
@@ -28,6 +28,10 @@ async function openCluster(
 ) {
   const test = new TestStore();
   await test.loadLayers('shop:1', layers);
+  return { test, store: test.store, ...startCluster(test, merge, folder) };
+}
+
+function startCluster(test: TestStore, merge = mergeLayers, folder = createTempDir('roots-')) {
   const core = { merge, calls: 0 };
   const images = new ClusterImages({
     store: test.store,
@@ -43,7 +47,7 @@ async function openCluster(
     const { name, release } = await images.acquire(image!);
     return { root: join(images.folder, name), release };
   };
-  return { test, store: test.store, images, core, start };
+  return { images, core, start };
 }
 
 /** Returns a directory on another file system than the store. */
@@ -195,6 +199,46 @@ it('unpacks in the first directory that can link to the store, or else in the fi
   expect(chooseRootsFolder(store, [far, near])).toBe(near);
   expect(chooseRootsFolder(store, [far, createMemoryDir()])).toBe(far);
   expect(readdirSync(store.path)).toEqual([]);
+});
+
+describe('after a cluster has stopped', () => {
+  const layers = [{ a: 'old' }, { a: 'new' }];
+
+  async function runAndStop() {
+    const { test, images, start } = await openCluster(layers);
+    const { root, release } = await start();
+    writeFileSync(join(root, 'mark'), '');
+    release();
+    images.close();
+    expect(existsSync(images.folder)).toBe(false);
+    return test;
+  }
+
+  it('gives its root to the next cluster, and only to that one', async () => {
+    const test = await runAndStop();
+    expect(readdirSync((await startCluster(test).start()).root)).toEqual(['a', 'mark']);
+    expect(readdirSync((await startCluster(test).start()).root)).toEqual(['a']);
+  });
+
+  it('applies a changed mergeLayers', async () => {
+    const { start } = startCluster(await runAndStop(), (all) => mergeLayers(all.toReversed()));
+    expect(describeTree((await start()).root)).toEqual({ '/a': '644 old' });
+  });
+
+  it('unpacks an image anew that was loaded again', async () => {
+    const test = await runAndStop();
+    await test.loadLayers('shop:1', layers);
+    expect(readdirSync((await startCluster(test).start()).root)).toEqual(['a']);
+  });
+
+  it("deletes an image's root with the image, and no sooner", async () => {
+    const test = await runAndStop();
+    const listIdle = () => readdirSync(join(test.store.path, 'idle'));
+    await test.loadLayers('other', [{ b: '' }]);
+    expect(listIdle()).toHaveLength(1);
+    await removeImage(test.store, 'shop:1');
+    expect(listIdle()).toEqual([]);
+  });
 });
 
 it('opens a store in the format course/images/v1', async () => {

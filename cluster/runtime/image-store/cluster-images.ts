@@ -26,7 +26,7 @@ export interface RootLease {
 interface Root {
   readonly name: string;
   readonly imageId: string;
-  /** A hash of the entries that were kept, and of the stamp of their layers. */
+  /** A hash of the entries that were kept, their owner and the stamp of their layers. */
   readonly hash: string;
   users: number;
 }
@@ -40,8 +40,8 @@ interface Merge {
 
 /**
  * A running cluster's view of the loaded images. It unpacks an image when its first container
- * starts, and all containers on all nodes then share that root. A root is derived from the store and
- * from `mergeLayers`, so none is kept once the cluster stops.
+ * starts, and all containers on all nodes then share that root. The next cluster reuses it if
+ * `mergeLayers` still chooses the same entries.
  */
 export class ClusterImages {
   readonly folder: string;
@@ -95,8 +95,12 @@ export class ClusterImages {
     }
   }
 
-  /** Removes all roots. Call it once the containers have stopped. */
+  /** Keeps only each image's latest root. Call it once the containers have stopped. */
   close(): void {
+    for (const { id } of this.list()) {
+      const root = this.#listRoots(id).at(-1);
+      if (root) this.#options.store.idleRoots.put(join(this.folder, root.name), id, root.hash);
+    }
     removeTree(this.folder);
   }
 
@@ -125,13 +129,15 @@ export class ClusterImages {
       owner,
     });
     const write = (entries: readonly PlacedEntry[]) => writer.add(entries);
+    for (const idle of store.idleRoots.take(image.id, this.folder))
+      this.#roots.add({ ...idle, imageId: image.id, users: 0 });
     const isFirst = this.#listRoots(image.id).length === 0;
     try {
       const [kept] = await Promise.all([
         selectEntries(layers, mergeLayers, isFirst ? write : undefined),
         owner !== null && store.setOwner(digests, owner),
       ]);
-      const hash = hashEntries(kept, stamp);
+      const hash = hashEntries(kept, `${owner} ${stamp}`);
       if (!isFirst) {
         const existing = this.#listRoots(image.id).find((root) => root.hash === hash);
         if (existing) return existing;

@@ -1,13 +1,14 @@
+import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { execa } from 'execa';
 import { courseVersion, MachineFault } from '../../../grader/index.ts';
 import { removeTree } from '../../../platform/index.ts';
 import { t } from '../../../text/messages.ts';
 import { readJson } from '../../supervisor/store/read-json.ts';
 import { renameSynced } from '../../supervisor/store/rename-synced.ts';
 import type { ExtractedLayer, LayerEntry } from './extract-layer.ts';
+import { IdleRoots } from './idle-roots.ts';
 import type { ImageConfig } from './image-config.ts';
 import { type LockOptions, lockFolder } from './lock-folder.ts';
 
@@ -35,11 +36,13 @@ export interface LoadedImage {
  */
 export class ImageStore {
   readonly path: string;
+  readonly idleRoots: IdleRoots;
   readonly #layers: string;
   #cache: { readonly stamp: string; readonly images: readonly LoadedImage[] } | undefined;
 
   constructor(workspace: string) {
     this.path = join(workspace, '.course', 'images');
+    this.idleRoots = new IdleRoots(join(this.path, 'idle'));
     this.#layers = join(this.path, 'layers');
   }
 
@@ -65,10 +68,11 @@ export class ImageStore {
     return `${this.#getLayerPath(digest)}/${file}`;
   }
 
-  /** Returns a value that changes when one of the image's layers is repaired. */
+  /** Returns a value that changes when one of the image's layers is repaired or copied. */
   getStamp({ layers }: LoadedImage): string {
     const paths = layers.map(({ digest }) => this.locateFile(digest, { file: entriesFile }));
-    return paths.map((path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs).join();
+    const stats = paths.map((path) => statSync(path, { throwIfNoEntry: false }));
+    return stats.map((each) => `${each?.ino} ${each?.mtimeMs}`).join();
   }
 
   /** Gives the layers' files to this user, if the disk has owners. */
@@ -77,8 +81,7 @@ export class ImageStore {
     const paths = digests
       .map((digest) => this.#getLayerPath(digest))
       .filter((path) => statSync(path).uid !== uid);
-    if (paths.length > 0)
-      await execa('chown', ['-R', `${uid}:${uid}`, ...paths], { reject: false });
+    if (paths.length > 0) await tryToRun('chown', ['-R', `${uid}:${uid}`, ...paths]);
   }
 
   /**
@@ -134,7 +137,7 @@ export class ImageStore {
    */
   async syncLayers(): Promise<void> {
     removeTree(this.#scratch);
-    await execa('sync', ['-f', this.#layers], { reject: false });
+    await tryToRun('sync', ['-f', this.#layers]);
   }
 
   #readIndex(): readonly LoadedImage[] {
@@ -164,6 +167,7 @@ export class ImageStore {
 
   #prune(): void {
     removeTree(this.#scratch);
+    this.idleRoots.removeAllBut(this.list().map(({ id }) => id));
     const layers = this.list().flatMap((image) => image.layers);
     const used = new Set(layers.map(({ digest }) => this.#getLayerPath(digest)));
     for (const path of readdirSync(this.#layers).map((name) => join(this.#layers, name))) {
@@ -201,4 +205,8 @@ function getFingerprint(folder: string): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+function tryToRun(program: string, args: readonly string[]): Promise<unknown> {
+  return new Promise((resolve) => execFile(program, args, resolve));
 }

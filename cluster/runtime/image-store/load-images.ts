@@ -56,6 +56,8 @@ export async function loadImages(store: ImageStore, options: LoadOptions): Promi
       onProgress: (fraction) => onProgress?.({ step: 'read', fraction }),
     });
     const archived = assignNames(listArchivedImages(archive, hostPlatform), name);
+    // Loading an image again is the way to repair it, so its unpacked files go too.
+    for (const { id } of archived) store.idleRoots.take(id, scratch);
     result = await storeLayers(store, archived, { ...options, scratch, budget: archive.budget });
     return result.images.reduce(addImage, store.list());
   }, options);

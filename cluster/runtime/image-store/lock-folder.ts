@@ -1,8 +1,11 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { closeSync, openSync } from 'node:fs';
-import { execa } from 'execa';
 import { MachineFault } from '../../../grader/index.ts';
 import { t } from '../../../text/messages.ts';
 import { hostSearchPath, locateProgram } from '../images/has-program.ts';
+
+const busyExitCode = 1;
 
 export interface LockOptions {
   readonly signal?: AbortSignal | undefined;
@@ -17,26 +20,32 @@ export interface LockOptions {
  */
 export async function lockFolder(path: string, options: LockOptions): Promise<() => void> {
   const { signal, onWait } = options;
+  const program = locateProgram('flock', hostSearchPath());
+  if (!program) throw lockError(path);
   const fd = openSync(path, 'r');
-  const flock = (...flags: string[]) =>
-    execa(locateProgram('flock', hostSearchPath()) ?? 'flock', [...flags, '0'], {
-      stdin: fd as 0,
-      ...(signal && { cancelSignal: signal }),
-    });
+  const flock = async (...flags: string[]) => {
+    const child = spawn(program, [...flags, '0'], { stdio: [fd, 'ignore', 'inherit'], signal });
+    const [code] = await once(child, 'exit');
+    return code;
+  };
   try {
-    await flock('-n').catch((error) => {
-      if (error.exitCode !== 1) throw error;
+    let code = await flock('-n');
+    if (code === busyExitCode) {
       onWait?.();
-      return flock();
-    });
+      code = await flock();
+    }
+    if (code !== 0) throw lockError(path);
     return () => closeSync(fd);
   } catch (error) {
     closeSync(fd);
     signal?.throwIfAborted();
-    const detail = (error as { stderr?: string }).stderr || (error as Error).message;
-    throw new MachineFault(
-      t("Couldn't lock {path}: {detail}", { path, detail }),
-      t('Run this command on Linux, where it uses `flock` from util-linux.'),
-    );
+    throw error;
   }
+}
+
+function lockError(path: string): MachineFault {
+  return new MachineFault(
+    t("Couldn't lock {path}.", { path }),
+    t('Run this command on Linux, with `flock` from util-linux and a disk that supports locks.'),
+  );
 }
