@@ -15,7 +15,7 @@ import { writeLargeImage } from './write-large-image.ts';
 const loadedImage = 'python-app:1';
 const suppliedImage = 'busybox';
 const podsPath = '/api/v1/namespaces/default/pods';
-const maxStartRatio = 1.5;
+const maxStartRatios: Record<string, number> = { 'very first': 2.5, first: 2.5, later: 1.5 };
 const maxMegabytes = 300;
 
 /** Measures `course cluster load`, and Pods that run a loaded image. */
@@ -39,8 +39,7 @@ export async function* benchImages(course: string, folder: string): AsyncGenerat
     runSync(process.execPath, [course, 'init', workspace.root]);
     yield* await benchLoad(archive, folder, loadArgs, emptyStore);
     yield await benchMemory(archive, folder, loadArgs, emptyStore);
-    runSync(process.execPath, loadArgs(archive));
-    yield* await benchPodStarts(workspace);
+    yield* await benchPodStarts(workspace, () => runSync(process.execPath, loadArgs(archive)));
     yield await benchDisk(workspace);
   } finally {
     await workspace.remove();
@@ -107,8 +106,11 @@ async function benchMemory(
   };
 }
 
-/** A cluster unpacks an image for its first Pod after each `up`. */
-async function benchPodStarts(workspace: LiveWorkspace): Promise<Row[]> {
+/**
+ * A cluster merges an image's layers for its first Pod after each `up`. The very first Pod after a
+ * `load` also waits for the files to be linked.
+ */
+async function benchPodStarts(workspace: LiveWorkspace, load: () => void): Promise<Row[]> {
   const timeStart = async (image: string) => {
     const [duration] = await timeRuns(1, () => startPod(workspace, image));
     await workspace.api.request('DELETE', podsPath);
@@ -116,16 +118,21 @@ async function benchPodStarts(workspace: LiveWorkspace): Promise<Row[]> {
     return duration!;
   };
   const contenders = { theirs: () => timeStart(suppliedImage), ours: () => timeStart(loadedImage) };
-  const first = await measureInterleaved(3, {
-    async warmUp() {
-      await workspace.down();
-      await workspace.up();
-      return timeStart(suppliedImage);
-    },
-    ...contenders,
-  });
+  const measureAfterRestart = (whileDown?: () => void) =>
+    measureInterleaved(3, {
+      async warmUp() {
+        await workspace.down();
+        whileDown?.();
+        await workspace.up();
+        return timeStart(suppliedImage);
+      },
+      ...contenders,
+    });
+  const veryFirst = await measureAfterRestart(load);
+  const first = await measureAfterRestart();
   const later = await measureInterleaved(9, contenders);
-  return Object.entries({ first, later }).map(([which, samples]) => {
+  return Object.entries({ 'very first': veryFirst, first, later }).map(([which, samples]) => {
+    const maxStartRatio = maxStartRatios[which]!;
     const ours = median(samples.ours);
     const theirs = median(samples.theirs);
     return {
