@@ -152,7 +152,7 @@ it("keeps a removed image's files until its last container exits", async () => {
   expect(existsSync(second.root)).toBe(false);
 });
 
-it('writes every file of an image that is merged in many parts', async () => {
+it('writes every file of an image that is merged in many batches', async () => {
   const names = Array.from({ length: 1500 }, (_, index) => `d${index % 7}/f${index}`);
   const { start } = await openCluster([
     Object.fromEntries(names.map((name) => [name, name])),

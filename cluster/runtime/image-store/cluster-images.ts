@@ -5,7 +5,7 @@ import { getPersistentUid } from '../../../grader/hosting.ts';
 import { removeTree } from '../../../platform/index.ts';
 import type { ImageStore, LoadedImage } from './image-store.ts';
 import { type MergeLayers, type PlacedEntry, selectEntries } from './merge-layers.ts';
-import { RootWriter } from './write-root.ts';
+import { writeRoot } from './write-root.ts';
 
 export interface ClusterImagesOptions {
   readonly store: ImageStore;
@@ -113,43 +113,34 @@ export class ClusterImages {
     return { name: root.name, release };
   }
 
-  /**
-   * Writes an image's first root while its layers are still being merged. Later, a root with the
-   * same entries is likely to exist, as when only an unrelated exercise was saved.
-   */
+  /** Reuses a root with the same entries, as when only an unrelated exercise was saved. */
   async #merge(image: LoadedImage, stamp: string): Promise<Root> {
     const { store, mergeLayers } = this.#options;
     const digests = image.layers.map(({ digest }) => digest);
     const layers = digests.map((digest) => store.readLayer(digest));
     const owner = getPersistentUid();
-    const name = String(++this.#rootCount);
-    const writer = new RootWriter(join(this.folder, name), {
-      layers,
-      locateFile: (layer, entry) => store.locateFile(digests[layer]!, entry),
-      owner,
-    });
-    const write = (entries: readonly PlacedEntry[]) => writer.add(entries);
+    const [kept] = await Promise.all([
+      selectEntries(layers, mergeLayers),
+      owner !== null && store.setOwner(digests, owner),
+    ]);
+    const hash = hashEntries(kept, `${owner} ${stamp}`);
     for (const idle of store.idleRoots.take(image.id, this.folder))
       this.#roots.add({ ...idle, imageId: image.id, users: 0 });
-    const isFirst = this.#listRoots(image.id).length === 0;
-    try {
-      const [kept] = await Promise.all([
-        selectEntries(layers, mergeLayers, isFirst ? write : undefined),
-        owner !== null && store.setOwner(digests, owner),
-      ]);
-      const hash = hashEntries(kept, `${owner} ${stamp}`);
-      if (!isFirst) {
-        const existing = this.#listRoots(image.id).find((root) => root.hash === hash);
-        if (existing) return existing;
-        await write(kept);
-      }
-      const root = { name, imageId: image.id, hash, users: 0 };
-      this.#roots.add(root);
-      return root;
-    } catch (error) {
+    const existing = this.#listRoots(image.id).find((root) => root.hash === hash);
+    if (existing) return existing;
+    const name = String(++this.#rootCount);
+    await writeRoot(join(this.folder, name), {
+      layers,
+      kept,
+      locateFile: (layer, entry) => store.locateFile(digests[layer]!, entry),
+      owner,
+    }).catch((error) => {
       removeTree(join(this.folder, name));
       throw error;
-    }
+    });
+    const root = { name, imageId: image.id, hash, users: 0 };
+    this.#roots.add(root);
+    return root;
   }
 
   #listRoots(imageId: string): Root[] {

@@ -20,17 +20,13 @@ export interface PlacedEntry {
  */
 const batchSize = 300;
 /** A round trip to the exercise costs more than a batch, so several batches share one. */
-const batchesAtOnce = 4;
+const batchesAtOnce = 16;
 const opaqueWhiteout = '/.wh..wh..opq';
 
-/**
- * Returns the entries that `merge` keeps. Throws if it returns anything that it wasn't given.
- * `onKept` receives them in parts, and works on one part while the next is being merged.
- */
+/** Returns the entries that `merge` keeps. Throws if it returns anything that it wasn't given. */
 export async function selectEntries(
   layers: readonly (readonly LayerEntry[])[],
   merge: MergeLayers,
-  onKept?: (entries: readonly PlacedEntry[]) => Promise<void>,
 ): Promise<PlacedEntry[]> {
   const placed = layers.flatMap((entries, layer) => entries.map((entry) => ({ layer, entry })));
   const byPath = groupBy(placed, ({ entry }) => getAffectedPath(entry));
@@ -40,16 +36,10 @@ export async function selectEntries(
     return chosen.filter(({ entry }) => paths.has(getAffectedPath(entry)));
   };
   const batches = [...splitIntoBatches(byPath)];
-  const kept: PlacedEntry[] = [];
-  let latest: PlacedEntry[] = [];
-  do {
-    const merging = Promise.all(batches.splice(0, batchesAtOnce).map(select));
-    const handling = onKept?.(latest);
-    const [chosen] = await Promise.all([merging, handling]).finally(() => handling);
-    latest = chosen.flat();
-    kept.push(...latest);
-  } while (batches.length + latest.length > 0);
-  return kept;
+  const kept: PlacedEntry[][] = [];
+  while (batches.length > 0)
+    kept.push(...(await Promise.all(batches.splice(0, batchesAtOnce).map(select))));
+  return kept.flat();
 }
 
 /** A whiteout is about the path that it hides, and an opaque one is about its directory. */

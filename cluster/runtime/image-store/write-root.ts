@@ -16,6 +16,8 @@ import type { PlacedEntry } from './merge-layers.ts';
 
 export interface RootSource {
   readonly layers: readonly (readonly LayerEntry[])[];
+  /** The entries that the container sees. */
+  readonly kept: readonly PlacedEntry[];
   /** Returns where the contents of a layer's file are. */
   readonly locateFile: (layer: number, entry: { readonly file: string }) => string;
   /** The user that Pods run as, if that isn't the current one. It must own the layers' files. */
@@ -23,75 +25,44 @@ export interface RootSource {
 }
 
 /** How many entries to create before the daemon gets to serve its clients again. */
-const entriesPerTurn = 300;
+const entriesPerTurn = 500;
 
 /**
  * Creates an image's root file system in `root`, which must not exist. Its files are hard links
- * into the store, or else copies. It only writes into directories that it has created itself, and
- * never replaces anything, so no write can follow a link out of `root`.
+ * into the store, or else copies. All directories are created before the first symlink, and nothing
+ * is ever replaced, so no write can follow a link out of `root`.
  */
-export class RootWriter {
-  readonly #root: string;
-  readonly #source: RootSource;
-  readonly #modes: ReadonlyMap<string, number>;
-  readonly #written = new Map<string, 'directory' | 'leaf'>();
-  /** The copy of each stored file that couldn't be linked. Busybox has 400 names for one file. */
-  readonly #copies = new Map<string, string>();
-
-  constructor(root: string, source: RootSource) {
-    this.#root = root;
-    this.#source = source;
-    this.#modes = readFolderModes(source.layers);
+export async function writeRoot(root: string, source: RootSource): Promise<void> {
+  const leaves = source.kept.filter(({ entry }) => entry.type !== 'directory');
+  const folders = listFolders(source.kept);
+  const clash = leaves.find(({ entry }) => folders.has(entry.path));
+  if (clash)
+    throw new Error(`mergeLayers returned ${clash.entry.path} as both a file and a directory`);
+  const modes = readFolderModes(source.layers);
+  const setOwner = (path: string) => {
+    if (source.owner !== null) lchownSync(path, source.owner, source.owner);
+  };
+  for (const [index, folder] of [...folders].sort().entries()) {
+    if (index % entriesPerTurn === 0) await yieldToEventLoop();
+    const path = root + folder;
+    mkdirSync(path);
+    chmodSync(path, modes.get(folder) ?? 0o755);
+    setOwner(path);
   }
-
-  /** Adds entries in any order, with the directories that they imply. */
-  async add(entries: readonly PlacedEntry[]): Promise<void> {
-    this.#addFolder('/');
-    for (const [index, placed] of entries.entries()) {
-      if (index % entriesPerTurn === 0) await yieldToEventLoop();
-      const { path, type } = placed.entry;
-      this.#addFolder(type === 'directory' ? path : posix.dirname(path));
-      if (type === 'directory') continue;
-      this.#claim(path, 'leaf');
-      const target = this.#root + path;
-      const { layer, entry } = followHardLink(placed, this.#source.layers);
-      if (entry.type === 'file') {
-        const stored = this.#source.locateFile(layer, entry);
-        if (!tryLink(this.#copies.get(stored) ?? stored, target)) await this.#copy(stored, target);
-      } else if (entry.type === 'symlink') {
-        symlinkSync(entry.target, target);
-        this.#setOwner(target);
-      } else throw new Error(`${path} is a hard link to a file that the image lacks`);
-    }
-  }
-
-  #addFolder(path: string): void {
-    if (this.#written.get(path) === 'directory') return;
-    if (path !== '/') this.#addFolder(posix.dirname(path));
-    this.#claim(path, 'directory');
-    const target = this.#root + path;
-    mkdirSync(target);
-    chmodSync(target, this.#modes.get(path) ?? 0o755);
-    this.#setOwner(target);
-  }
-
-  #claim(path: string, kind: 'directory' | 'leaf'): void {
-    if (this.#written.has(path))
-      throw new Error(`mergeLayers returned ${path} as both a file and a directory`);
-    this.#written.set(path, kind);
-  }
-
-  async #copy(stored: string, target: string): Promise<void> {
-    await copyFile(stored, target, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
-    const { atime, mtime } = statSync(stored);
-    utimesSync(target, atime, mtime);
-    this.#setOwner(target);
-    this.#copies.set(stored, target);
-  }
-
-  #setOwner(target: string): void {
-    const { owner } = this.#source;
-    if (owner !== null) lchownSync(target, owner, owner);
+  // Busybox has 400 names for one file, which should share one copy.
+  const copies = new Map<string, string>();
+  for (const [index, leaf] of leaves.entries()) {
+    if (index % entriesPerTurn === 0) await yieldToEventLoop();
+    const path = root + leaf.entry.path;
+    const { layer, entry } = followHardLink(leaf, source.layers);
+    if (entry.type === 'file') {
+      const stored = source.locateFile(layer, entry);
+      if (tryLink(copies.get(stored) ?? stored, path)) continue;
+      await copyWithTimes(stored, path);
+      copies.set(stored, path);
+    } else if (entry.type === 'symlink') symlinkSync(entry.target, path);
+    else throw new Error(`${leaf.entry.path} is a hard link to a file that the image lacks`);
+    setOwner(path);
   }
 }
 
@@ -103,6 +74,20 @@ export function tryLink(from: string, to: string): boolean {
   } catch {
     return false;
   }
+}
+
+async function copyWithTimes(from: string, to: string): Promise<void> {
+  await copyFile(from, to, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
+  const { atime, mtime } = statSync(from);
+  utimesSync(to, atime, mtime);
+}
+
+function listFolders(kept: readonly PlacedEntry[]): Set<string> {
+  const folders = new Set(['/']);
+  for (const { entry } of kept)
+    folders.add(entry.type === 'directory' ? entry.path : posix.dirname(entry.path));
+  for (const folder of folders) folders.add(posix.dirname(folder));
+  return folders;
 }
 
 /** The highest layer that states a directory's mode decides it. */
