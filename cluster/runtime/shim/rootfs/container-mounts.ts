@@ -9,11 +9,14 @@ import {
 } from './pod-layout.ts';
 import { resolveVolumeMounts } from './volume.ts';
 
-/** Lists what's mounted on top of an isolated container's image, except `/proc` and `/dev`. */
+/** Lists an isolated container's mounts in order, from its root on, except for `/proc`. */
 export function listContainerMounts(container: ContainerRoot): BindMount[] {
   const { layout, rootfs, root } = container;
   const messageFile = getTerminationMessagePath(layout, rootfs);
   return [
+    { source: root.path, target: '/' },
+    ...root.listMounts(),
+    { source: '/dev', target: root.resolve('/dev') },
     ...listDnsMounts(container),
     { source: messageFile, target: root.resolve(rootfs.terminationMessagePath) },
     ...listVolumeMounts(container),

@@ -80,28 +80,21 @@ export function enterRootfs(
   const entry = hasStagedTerminal(container, command)
     ? enterWithStagedTerminal(container, command, isJoining)
     : enterDirectly(container, command, isJoining);
-  const mounts = [
-    { source: root.path, target: '/' },
-    ...root.listMounts(),
-    { source: '/dev', target: root.resolve('/dev') },
-    ...listContainerMounts(container),
-  ];
-  // A container could redirect its own mount points with symlinks, so the stage doesn't use them.
-  const staged = (index: number) => `/mounts/${index}`;
+  const mounts = stageMounts(container);
+  const { fakedCapabilities } = root;
+  const filter = fakedCapabilities.length > 0 ? createFakeRootFilter(fakedCapabilities) : undefined;
   const stageOptions = [
     ...bindSystemFolders(layout.system!),
     ...aliasProgram('bwrap', initPath),
     ...['--proc', '/proc', '--dev-bind', '/dev', '/dev', '--dir', '/tmp'],
-    ...mounts.flatMap((mount, index) => bind({ ...mount, target: staged(index) })),
+    ...mounts.stage.flatMap(bind),
     ...entry.stage,
   ];
-  const { fakedCapabilities } = root;
-  const filter = fakedCapabilities.length > 0 ? createFakeRootFilter(fakedCapabilities) : undefined;
   const containerOptions = [
     ...listEnvOptions(command.env),
     ...['--cap-drop', 'ALL'],
     ...(filter ? ['--seccomp', `${fds.filter}`] : []),
-    ...mounts.flatMap(({ target }, index) => bind({ source: staged(index), target })),
+    ...mounts.container.flatMap(bind),
     ...entry.container,
     ...['--ro-bind', '/proc/sys', root.resolve('/proc/sys')],
     // Container runtimes create the working directory if the image lacks it.
@@ -112,6 +105,23 @@ export function enterRootfs(
     argv: ['bwrap', '--args', `${fds.stageOptions}`, '--', ...entry.argv],
     depth: entry.depth,
     inputs: [formatOptions(stageOptions), formatOptions(containerOptions), filter],
+  };
+}
+
+/**
+ * Splits each of a container's mounts into two steps: onto the stage, and from there into the
+ * container. The stage numbers them, because the container could redirect its own paths with symlinks.
+ */
+function stageMounts(container: ContainerRoot): { stage: BindMount[]; container: BindMount[] } {
+  const alreadyStaged = ['/dev', ...container.layout.system!.bound];
+  const steps = listContainerMounts(container).map((mount, index) => {
+    if (alreadyStaged.includes(mount.source)) return { stage: [], container: mount };
+    const path = `/mounts/${index}`;
+    return { stage: [{ ...mount, target: path }], container: { ...mount, source: path } };
+  });
+  return {
+    stage: steps.flatMap((step) => step.stage),
+    container: steps.map((step) => step.container),
   };
 }
 

@@ -52,7 +52,9 @@ describe.skipIf(!canRunImages)('real programs', () => {
     const query = (sql: string) => live.exec('db', `psql -h db -U postgres -qAtc '${sql}'`);
     await live.apply(createClaim('data'), pod, createService('db', 5432));
     await live.waitFor('Ready', 'db');
-    expect(await live.exec('db', 'id -un')).toBe('postgres');
+    expect(await live.exec('db', 'id -un')).toBe('root');
+    expect(await live.exec('db', 'su - postgres -c pwd')).toBe('/var/lib/postgresql');
+    expect(await live.exec('db', 'gosu postgres psql -Atc "select user"')).toBe('postgres');
     await expect.poll(() => query('select 1')).toBe('1');
     await query('create table orders as select 42');
     await live.kubectl(['delete', 'pod', 'db']);
