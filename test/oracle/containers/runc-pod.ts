@@ -57,7 +57,7 @@ export class RuncPod implements StartedPod {
 
   async remove(): Promise<void> {
     for (const [name, exit] of [...this.#exits].reverse()) {
-      await this.#runc('kill', this.#getId(name), 'KILL');
+      await this.#runc('delete', '--force', this.#getId(name));
       await exit;
     }
     rmSync(this.#folder, { recursive: true });

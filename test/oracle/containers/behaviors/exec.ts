@@ -107,11 +107,13 @@ export const execBehaviors: readonly Behavior[] = [
     main: idle,
     observe: execInTerminal(`trap 'seen=1' INT; echo ready; ${until('[ "$seen" ]')}; echo handled`),
     expected: 'ready handled [0]',
+    difference: { answer: 'ready handled [130]', limit: 'exits with 130' },
   },
   {
     title: "exec in a terminal can open the container's log",
     main: idle,
     observe: execInTerminal(attempt('echo hello >/proc/1/fd/1')),
     expected: 'allowed [0]',
+    difference: { answer: 'denied [0]', limit: "can't open `/proc/1/fd/1`" },
   },
 ];

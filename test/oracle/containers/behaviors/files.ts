@@ -56,6 +56,7 @@ export const fileBehaviors: readonly Behavior[] = [
     title: '/sys describes the CPUs',
     main: { command: sh(attempt('cat /sys/devices/system/cpu/online >/dev/null')) },
     expected: 'allowed [0]',
+    difference: { answer: 'denied [0]', limit: '`/sys` is empty' },
   },
   {
     title: '/etc/hosts is writable',

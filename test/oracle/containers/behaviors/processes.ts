@@ -14,8 +14,9 @@ export const processBehaviors: readonly Behavior[] = [
   },
   {
     title: 'the entrypoint is PID 1 in a terminal too',
-    main: { tty: true, stdin: true, command: sh('echo $$') },
-    expected: '1 [0]',
+    main: { tty: true, stdin: true, command: sh('test $$ = 1 && echo yes || echo no') },
+    expected: 'yes [0]',
+    difference: { answer: 'no [0]', limit: "With `tty: true`, the entrypoint isn't PID 1" },
   },
   {
     title: 'the entrypoint leads its process group and its session',

@@ -52,16 +52,19 @@ export const userBehaviors: readonly Behavior[] = [
     title: "other users can't write to root's files",
     main: { image: 'app:1', command: sh(attempt('touch /etc/x')) },
     expected: 'denied [0]',
+    difference: { answer: 'allowed [0]', limit: "File owners aren't enforced" },
   },
   {
     title: 'root can write to a read-only file',
     main: { command: sh(attempt('touch /tmp/x; chmod 444 /tmp/x; echo >/tmp/x')) },
     expected: 'allowed [0]',
+    difference: { answer: 'denied [0]', limit: "Even root can't write to a read-only file" },
   },
   {
     title: 'su changes the user',
     main: { command: sh('su app -c "id -u"') },
     expected: '1000 [0]',
+    difference: { answer: '0 [0]', limit: "A container can't change its user" },
   },
   {
     title: 'a user without an account has group 0 and / as its home',
@@ -77,6 +80,10 @@ export const userBehaviors: readonly Behavior[] = [
     title: 'a program may gain privileges by default',
     main: { command: printNoNewPrivileges },
     expected: 'NoNewPrivs: 0 [0]',
+    difference: {
+      answer: 'NoNewPrivs: 1 [0]',
+      limit: '`allowPrivilegeEscalation` is always false',
+    },
   },
   {
     title: 'allowPrivilegeEscalation can forbid gaining privileges',
