@@ -3,6 +3,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Container, PodSpec } from 'course/kit';
+import { execa } from 'execa';
 import { afterAll, beforeAll, describe, it, vi } from 'vitest';
 import {
   OciLayout,
@@ -32,6 +33,10 @@ describe.skipIf(!canRunImages || !hasPrograms('script') || !hasBusybox())('in a 
     describe(`with bubblewrap ${version}`, nightly, () => {
       if (existsSync(program) && process.getuid?.() === 0) {
         testBehaviors(() => cluster.upWithBubblewrap(program));
+        it('the cluster uses that version', async ({ expect }) => {
+          const { stdout } = await execa`/proc/${cluster.cluster.pid}/root/usr/bin/bwrap --version`;
+          expect(stdout).toContain(`bubblewrap ${version}.`);
+        });
         return;
       }
       it('can run here', ({ skip }) => {
