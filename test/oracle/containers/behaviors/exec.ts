@@ -49,8 +49,10 @@ export const execBehaviors: readonly Behavior[] = [
   {
     title: 'exec has only the standard streams open',
     main: idle,
-    observe: exec('exec ls /proc/self/fd'),
-    expected: '0 1 2 3 [0]',
+    // The fourth is the directory that `ls` is reading.
+    observe: exec('ls /proc/self/fd | wc -l'),
+    expected: '4 [0]',
+    difference: { answer: '5 [0]', limit: 'inherits a descriptor for its own user namespace' },
   },
   {
     title: 'exec sees only the entrypoint and itself',
@@ -107,7 +109,7 @@ export const execBehaviors: readonly Behavior[] = [
     main: idle,
     observe: execInTerminal(`trap 'seen=1' INT; echo ready; ${until('[ "$seen" ]')}; echo handled`),
     expected: 'ready handled [0]',
-    difference: { answer: 'ready handled [130]', limit: 'exits with 130' },
+    difference: { answer: 'ready handled [130]', limit: "exits with 130 if you've pressed Ctrl+C" },
   },
   {
     title: "exec in a terminal can open the container's log",

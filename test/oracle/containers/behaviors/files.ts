@@ -51,6 +51,7 @@ export const fileBehaviors: readonly Behavior[] = [
     title: "the host's details in /proc are masked",
     main: { command: ['stat', '-c', '%F', '/proc/timer_list'] },
     expected: 'character special file [0]',
+    difference: { answer: 'regular empty file [0]', limit: 'nothing in `/proc` is masked' },
   },
   {
     title: '/sys describes the CPUs',

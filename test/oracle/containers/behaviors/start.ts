@@ -49,6 +49,7 @@ export const startBehaviors: readonly Behavior[] = [
     },
     pod: { enableServiceLinks: false },
     expected: 'HOME HOSTNAME PATH [0]',
+    difference: { answer: 'HOME HOSTNAME PATH PWD [0]', limit: '`PWD` is always set' },
   },
   {
     title: 'the hostname is the same everywhere',
