@@ -55,8 +55,8 @@ function readUsage(pid: number): ProcessUsage[] {
     const ticks = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0);
     const status = readFileSync(`/proc/${pid}/status`, 'latin1');
     const sizes = Array.from(status.matchAll(/^Rss(?:Anon|Shmem):\s+(\d+) kB/gm), ([, kB]) => kB);
-    // NSpid lists the PIDs from the outermost namespace to the innermost.
-    const podPid = /^NSpid:.*?(\d+)$/m.exec(status)?.[1] ?? pid;
+    // NSpid lists the PIDs on the host, in the Pod and in the container.
+    const podPid = /^NSpid:\t\d+\t(\d+)/m.exec(status)?.[1] ?? pid;
     return [
       {
         pid,
