@@ -74,6 +74,8 @@ export class PodProcess {
   readonly #child: ChildProcess;
   readonly #pending = new Map<number, PendingRequest>();
   readonly #exitHandlers = new Map<number, (exitCode: number, message?: string) => void>();
+  /** The container of each running command, by its PID inside the Pod. */
+  readonly #containers = new Map<number, string>();
   readonly #onConnection: PodProcessOptions['onConnection'];
   readonly #onDatagrams: PodProcessOptions['onDatagrams'];
   /** Resolves when the shim is ready. Rejects with its stderr if it fails to start. */
@@ -125,6 +127,11 @@ export class PodProcess {
     return this.#child.pid;
   }
 
+  /** Lists the PIDs inside the Pod of a container's commands: its own, exec, probes and hooks. */
+  listPids(container: string): number[] {
+    return [...this.#containers.keys()].filter((pid) => this.#containers.get(pid) === container);
+  }
+
   /** Creates a container's rootfs. Call this before running anything in the container. */
   createRootfs(rootfs: Rootfs): void {
     this.#send({ type: 'create-rootfs', ...rootfs });
@@ -151,6 +158,8 @@ export class PodProcess {
       stderr,
       pid = 0,
     } = await this.#request(id, { type: 'run', id, ...command });
+    this.#containers.set(pid, command.container);
+    void exitCode.then(() => this.#containers.delete(pid));
     return {
       pid,
       exitCode,
