@@ -1,25 +1,34 @@
 import type { Usage } from '../machine.ts';
 import { getProcessTree } from '../shim/process-table.ts';
 import type { LocalPod } from './local-pod.ts';
-import { createTreeReader, type ReadTree } from './process-usage.ts';
+import { createTreeReader, type ProcessUsage, readMemoryBytes } from './process-usage.ts';
 
 /**
  * Measures the resource usage of these Pods' containers, by container ID, without waking their
  * shims.
  */
-export function measurePods(pods: readonly LocalPod[]): Map<string, Usage> {
+export function measurePods(
+  pods: readonly LocalPod[],
+  measureMemory = readMemoryBytes,
+): Map<string, Usage> {
   const readTree = createTreeReader();
-  return new Map(pods.flatMap((pod) => measurePod(pod, readTree)));
+  const usage = new Map<string, Usage>();
+  for (const { process, runs } of pods) {
+    // The first process is outside the Pod, so its PID may equal that of one inside.
+    const table = process.pid === undefined ? [] : readTree(process.pid).slice(1);
+    for (const { id, container, running } of runs) {
+      const processes = running ? findProcesses(process.listPids(container.name), table) : [];
+      if (processes.length === 0) continue;
+      const cpuSeconds = processes.reduce((sum, each) => sum + each.cpuSeconds, 0);
+      usage.set(id, { cpuSeconds, memoryBytes: measureMemory(processes) });
+    }
+  }
+  return usage;
 }
 
-function measurePod({ process, runs }: LocalPod, readTree: ReadTree): [string, Usage][] {
-  const processes = process.pid === undefined ? [] : readTree(process.pid);
-  return runs.flatMap(({ id, running }) => {
-    const mainProcess = processes.find(({ podPid }) => podPid === running?.pid);
-    if (!mainProcess) return [];
-    const tree = getProcessTree(mainProcess.pid, processes);
-    const cpuSeconds = tree.reduce((sum, each) => sum + each.cpuSeconds, 0);
-    const memoryBytes = tree.reduce((sum, each) => sum + each.memoryBytes, 0);
-    return [[id, { cpuSeconds, memoryBytes }]];
-  });
+/** Returns the processes with these PIDs inside the Pod, and all their descendants. */
+function findProcesses(podPids: readonly number[], table: readonly ProcessUsage[]): ProcessUsage[] {
+  return table
+    .filter(({ podPid }) => podPids.includes(podPid))
+    .flatMap(({ pid }) => getProcessTree(pid, table));
 }

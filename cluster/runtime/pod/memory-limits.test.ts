@@ -1,3 +1,4 @@
+// @module-tag slow
 import { afterEach, expect, it } from 'vitest';
 import { describeBothModes } from '../testing/isolation-modes.ts';
 import { TestMachine } from '../testing/test-machine.ts';
@@ -14,7 +15,43 @@ function resize(id: string, memory: string) {
   return host.waitForEvent('resized', id);
 }
 
+const allocate = (bytes: number) => `x=$(yes | head -c ${bytes})`;
+const forkSixteen = (script: string) => `for i in $(seq 16); do (${script}; :) & done`;
+
 describeBothModes((isolated) => {
+  it.each([
+    ['its own', { resources: limitTo('128Mi') }, {}],
+    ["its Pod's", {}, { memoryLimit: 128 * 2 ** 20 }],
+  ])('counts the pages that forked processes share once against %s limit', async (_, spec, pod) => {
+    host = new TestMachine({ isolated });
+    const script = `${allocate(20e6)}; ${forkSixteen('sleep 600')}; echo ready; wait`;
+    const uid = host.run({ command: ['sh', '-c', script], ...spec }, {}, pod);
+    await expect.poll(() => host.log(uid)).toBe('ready\n');
+    // Once this container is killed, the limits have been checked.
+    const canary = host.run({ ...stress('50M'), resources: limitTo('30Mi') });
+    await host.waitForEvent('ended', `${canary}-0`);
+    expect(await measure(`${uid}-0`)).toSatisfy((bytes) => bytes > 20e6 && bytes < 100e6);
+  });
+
+  it('kills a container whose leak is spread over many processes', async () => {
+    host = new TestMachine({ isolated });
+    const script = `${forkSixteen(`${allocate(10e6)}; sleep 600`)}; wait`;
+    host.run({ command: ['sh', '-c', script], resources: limitTo('128Mi') });
+    expect(await host.waitForEvent('ended')).toMatchObject({ reason: 'OOMKilled' });
+  });
+
+  it('counts a command toward the container that it was run in', async () => {
+    host = new TestMachine({ isolated });
+    const uid = host.run({ image: 'pause', resources: limitTo('30Mi') });
+    host.start(uid, { name: 'other', image: 'pause', resources: limitTo('30Mi') }, { id: 'other' });
+    await host.waitForEvent('started', 'other');
+    const exec = { command: ['sh', '-c', `${allocate(60e6)}; sleep 600; :`] };
+    const probe = { exec, timeoutSeconds: 600 };
+    host.machine.execute([{ type: 'probe', probeId: 'p', container: 'other', probe }]);
+    expect(await host.waitForEvent('ended')).toMatchObject({ id: 'other', reason: 'OOMKilled' });
+    expect(await measure(`${uid}-0`)).toBeGreaterThan(0);
+  });
+
   it('enforces the limit that a running container was resized to', async () => {
     host = new TestMachine({ isolated });
     // SIGTERM makes the shell allocate 60 MB.

@@ -3,18 +3,28 @@ import type { ResourceRequirements } from 'course/kit';
 import { type ContainerRun, parseMemoryLimit } from './container-run.ts';
 import type { LocalPod } from './local-pod.ts';
 import { measurePods } from './measure-pods.ts';
+import { readMemoryBytes, sumResidentBytes } from './process-usage.ts';
+
+/**
+ * A Pod has to be over a limit by each of these in turn. The first is cheap, and clears most Pods.
+ * The exact one is repeated, because a page counts twice if a process that shares it exits midway.
+ */
+const measurements = [sumResidentBytes, readMemoryBytes, readMemoryBytes];
 
 /** Kills containers that exceed their own limit or their Pod's, as the kernel's OOM killer would. */
 export function enforceMemoryLimits(pods: readonly LocalPod[]): void {
-  const limited = pods.filter(({ runs, config }) =>
+  let suspects = pods.filter(({ runs, config }) =>
     runs.some((run) => run.running && (config.memoryLimit || run.memoryLimit < Infinity)),
   );
-  if (limited.length === 0) return;
-  const usage = measurePods(limited);
-  const bytesOf = ({ id }: ContainerRun) => usage.get(id)?.memoryBytes ?? 0;
-  for (const pod of limited) {
-    for (const run of findVictims(pod, bytesOf)) run.kill('OOMKilled');
+  let victims: ContainerRun[] = [];
+  for (const measureMemory of measurements) {
+    if (suspects.length === 0) return;
+    const usage = measurePods(suspects, measureMemory);
+    const bytesOf = ({ id }: ContainerRun) => usage.get(id)?.memoryBytes ?? 0;
+    victims = suspects.flatMap((pod) => findVictims(pod, bytesOf));
+    suspects = suspects.filter(({ runs }) => runs.some((run) => victims.includes(run)));
   }
+  for (const run of victims) run.kill('OOMKilled');
 }
 
 /** If only the Pod as a whole is over its limit, the container that uses the most has to go. */

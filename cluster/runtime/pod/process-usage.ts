@@ -1,6 +1,5 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import type { Usage } from '../machine.ts';
 import {
   getProcessTree,
   listProcesses,
@@ -8,13 +7,14 @@ import {
   readStat,
 } from '../shim/process-table.ts';
 
-/**
- * The resource usage of a process in a Pod. It excludes memory shared with other processes, and
- * includes children that have exited.
- */
-export interface ProcessUsage extends ProcessEntry, Usage {
+/** A process in a Pod. */
+export interface ProcessUsage extends ProcessEntry {
   /** The PID inside the Pod. */
   readonly podPid: number;
+  /** Includes children that have exited. */
+  readonly cpuSeconds: number;
+  /** Resident memory without mapped files. Pages that other processes share count in full. */
+  readonly residentBytes: number;
 }
 
 /** Returns a host process and all its descendants. */
@@ -54,7 +54,6 @@ function readUsage(pid: number): ProcessUsage[] {
     const fields = readStat(pid);
     const ticks = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0);
     const status = readFileSync(`/proc/${pid}/status`, 'latin1');
-    const sizes = Array.from(status.matchAll(/^Rss(?:Anon|Shmem):\s+(\d+) kB/gm), ([, kB]) => kB);
     // NSpid lists the PIDs on the host, in the Pod and in the container.
     const podPid = /^NSpid:\t\d+\t(\d+)/m.exec(status)?.[1] ?? pid;
     return [
@@ -63,10 +62,47 @@ function readUsage(pid: number): ProcessUsage[] {
         parent: Number(fields[1]),
         podPid: Number(podPid),
         cpuSeconds: ticks / 100,
-        memoryBytes: sizes.reduce((sum, kB) => sum + Number(kB) * 1024, 0),
+        residentBytes: parseBytes(status, 'RssAnon') + parseBytes(status, 'RssShmem'),
       },
     ];
   }, []);
+}
+
+/** Returns an upper bound for `readMemoryBytes` that costs nothing more to read. */
+export function sumResidentBytes(processes: readonly ProcessUsage[]): number {
+  return processes.reduce((sum, { residentBytes }) => sum + residentBytes, 0);
+}
+
+/**
+ * Returns the memory that these processes use, counting a shared page once, as a cgroup does. It
+ * adds up their proportional set sizes (PSS), for which Linux has to walk their page tables.
+ */
+export function readMemoryBytes(processes: readonly ProcessUsage[]): number {
+  if (!existsSync('/proc/self/stat')) return sumResidentBytes(processes);
+  let bytes = 0;
+  let largestSharedBytes = 0;
+  for (const { pid } of processes) {
+    const rollup = readProcFile(pid, 'smaps_rollup');
+    if (rollup.includes('Pss_Anon:')) {
+      bytes += parseBytes(rollup, 'Pss_Anon') + parseBytes(rollup, 'Pss_Shmem');
+      continue;
+    }
+    // PSS takes Linux 5.3 and permission to trace the process. Without it, assume that processes map
+    // the same shared segments, as a database's do. One that has exited reports no sizes.
+    const status = readProcFile(pid, 'status');
+    bytes += parseBytes(status, 'RssAnon');
+    largestSharedBytes = Math.max(largestSharedBytes, parseBytes(status, 'RssShmem'));
+  }
+  return bytes + largestSharedBytes;
+}
+
+function readProcFile(pid: number, name: string): string {
+  return readOr(() => readFileSync(`/proc/${pid}/${name}`, 'latin1'), '');
+}
+
+/** Parses a line such as `RssAnon: 12 kB`. Returns 0 if there is none. */
+function parseBytes(text: string, field: string): number {
+  return Number(new RegExp(`^${field}:\\s+(\\d+) kB`, 'm').exec(text)?.[1] ?? 0) * 1024;
 }
 
 /**
@@ -108,7 +144,7 @@ function readUsageFromPs(): ProcessUsage[] {
         parent: Number(parent),
         podPid: Number(pid),
         cpuSeconds,
-        memoryBytes: Number(rss) * 1024,
+        residentBytes: Number(rss) * 1024,
       };
     });
 }
