@@ -9,6 +9,7 @@ import { addons } from '../addons/addons.ts';
 import { openAddons, type RunningAddons } from '../addons/open-addons.ts';
 import { planAddresses } from '../kubernetes/live/addresses.ts';
 import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
+import { RuntimeState } from '../kubernetes/node/runtime/runtime-state.ts';
 import { findIsolation } from '../runtime/isolation/find-isolation.ts';
 import { LogFolder } from '../runtime/log/log-folder.ts';
 import type { Certificates } from '../servers/certificates/certificates.ts';
@@ -112,6 +113,9 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   const consoleLog = new ConsoleLog(folder.console);
   resumeClockFrom(findLastWrite(folder.state));
   const state = new StateFiles(folder.state);
+  const runtimeStateFile = new RuntimeStateFile(folder.runtimeState);
+  const listPodUids = (node: string) =>
+    new RuntimeState(runtimeStateFile.read()[node]).pods.map(({ pod }) => pod.uid);
   let core: CoreSupervisor | undefined;
   const nodeNames = Array.from({ length: nodes }, (_, index) => `node-${index + 1}`);
   const { images, describe: listLoadedImages } = openImages(root, () => core!);
@@ -125,7 +129,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
     disk: folder.disk,
     curlHome: folder.curlHome,
     core: () => core!,
-    logs: (node) => new LogFolder(folder.logsOf(node), true),
+    logs: (node) => new LogFolder(folder.logsOf(node), true, listPodUids(node)),
   });
   const recordFailures = (failures: readonly ComponentFailure[]) => {
     for (const failure of failures) activity.recordFailure(failure, faults.record(failure, core));
@@ -133,7 +137,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   core = await CoreSupervisor.start(
     {
       files: state,
-      runtimeStateFile: new RuntimeStateFile(folder.runtimeState),
+      runtimeStateFile,
       buildBundle: (ids) =>
         buildCoreBundle(code, { exercises, learnerIds: ids, files, mistake: injectedBug }),
       learnerIds,

@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Duplex, Readable } from 'node:stream';
+import { badRequest } from 'course/kit';
 import { type MachineCommand, type MachineEvent, mountFailurePrefix } from '#kubernetes-logic';
 import { builtFile } from '../../grader/hosting.ts';
 import { removeTree } from '../../platform/index.ts';
@@ -140,13 +141,16 @@ class LocalMachine implements Machine {
   }
 
   async readLog({ at, previous, ...logOptions }: LogConnection): Promise<Readable> {
-    const run = this.#pods.get(at.uid)?.getRuns(at.container)[previous ? 1 : 0];
+    const runs = this.#pods.get(at.uid)?.getRuns(at.container) ?? [];
+    const logs = [...runs.map(({ log }) => log), ...this.#logs.findInherited(at.uid, at.container)];
+    // While a container waits for its first restart, its only run is also its previous one.
+    const log = previous ? (logs[1] ?? logs.find(({ closed }) => closed)) : logs[0];
     // Matches the kubelet's message.
-    if (!run)
-      throw new Error(
+    if (!log)
+      throw badRequest(
         `${previous ? 'previous terminated ' : ''}container "${at.container}" in pod "${at.pod}" not found`,
       );
-    return readLog(run.log, logOptions);
+    return readLog(log, logOptions);
   }
 
   async openTerminal(connection: TerminalConnection): Promise<TerminalProcess> {
@@ -283,6 +287,7 @@ class LocalMachine implements Machine {
 
   async #removePod(uid: string): Promise<void> {
     this.#failedSandboxes.delete(uid);
+    this.#logs.forgetPod(uid);
     const pod = this.#pods.get(uid);
     if (!pod) return;
     this.#pods.delete(uid);

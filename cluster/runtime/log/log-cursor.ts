@@ -2,16 +2,19 @@ import { closeSync, openSync, readSync } from 'node:fs';
 import { type LogLine, parseLogLine } from './log-line.ts';
 import type { LogWriter } from './log-writer.ts';
 
+/** The log of one container run, which may still be growing. */
+export type ReadableLog = Pick<LogWriter, 'fileIndex' | 'getPath' | 'closed' | 'waitForOutput'>;
+
 const chunkBytes = 131_072;
 
 /** Reads a log line by line, across rotations. Each read resumes where the previous one stopped. */
 export class LogCursor {
-  readonly #log: LogWriter;
+  readonly #log: ReadableLog;
   readonly #chunk = Buffer.alloc(chunkBytes);
   #fileIndex: number;
   #position = 0;
 
-  constructor(log: LogWriter) {
+  constructor(log: ReadableLog) {
     this.#log = log;
     this.#fileIndex = Math.max(0, log.fileIndex - 1);
   }

@@ -1,10 +1,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { beforeEach, expect, it } from 'vitest';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { LogFolder } from './log-folder.ts';
 import { LogWriter } from './log-writer.ts';
+import { readLog } from './read-log.ts';
 
 const pod = { namespace: 'shop', name: 'web', uid: 'u1' };
 let path: string;
@@ -13,9 +15,9 @@ beforeEach(() => {
 });
 
 /** Writes enough output to fill three files. */
-async function fill(logs: LogFolder): Promise<LogWriter> {
+async function fill(logs: LogFolder, restartCount = 0): Promise<LogWriter> {
   const options = { maxFileBytes: () => 1000, discard: (file: string) => logs.discard(file) };
-  const log = new LogWriter(logs.claimFile(pod, 'app', 0), options);
+  const log = new LogWriter(logs.claimFile(pod, 'app', restartCount), options);
   for (let i = 0; i < 3; i++) {
     const output = new PassThrough();
     output.end(`${i}${'x'.repeat(i < 2 ? 1000 : 10)}\n`);
@@ -58,6 +60,23 @@ it("doesn't delete a reused log file that was discarded before a restart", async
   logs.release(log.path);
   expect(existsSync(log.path)).toBe(true);
   log.close();
+});
+
+it("keeps a known Pod's logs across a restart, until they're superseded or it's removed", async () => {
+  for (const restartCount of [9, 10]) (await fill(new LogFolder(path, true), restartCount)).close();
+  const logs = new LogFolder(path, true, [pod.uid]);
+  const collect = () => {
+    for (const file of logs.list().flatMap(({ files }) => files)) logs.release(file.path);
+    return logs.list().map(({ name }) => name);
+  };
+  expect(collect()).toHaveLength(2);
+  const [newest] = logs.findInherited(pod.uid, 'app');
+  expect(newest!.getPath(newest!.fileIndex)).toBe(join(path, 'shop_web_u1/app/10.log'));
+  expect(await text(readLog(newest!, { follow: true, timestamps: false }))).toMatch(/^1x+\n2x+\n$/);
+  logs.claimFile(pod, 'app', 11);
+  expect(collect()).toEqual(['shop_web_u1/app/10.log']);
+  logs.forgetPod(pod.uid);
+  expect(collect()).toEqual([]);
 });
 
 it("deletes discarded files immediately when there's no collector", async () => {

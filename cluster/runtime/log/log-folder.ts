@@ -10,6 +10,7 @@ import {
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import type { PodIdentity } from '#kubernetes-logic';
+import type { ReadableLog } from './log-cursor.ts';
 
 /** One file of a container log, either rotated or current. */
 export interface LogFileInfo {
@@ -27,6 +28,14 @@ export interface ContainerLogInfo {
   readonly files: readonly LogFileInfo[];
 }
 
+/** The log of a run from before the machine restarted. */
+interface InheritedLog {
+  readonly uid: string;
+  readonly container: string;
+  readonly restartCount: number;
+  readonly paths: readonly string[];
+}
+
 /** Keeps a directory name, which also includes the namespace and UID, within 255 characters. */
 const maxPodNameLength = 150;
 /** How much discarded log data is retained for a collector that has fallen behind. */
@@ -42,16 +51,36 @@ export class LogFolder {
   readonly #hasCollector: boolean;
   /** Files that the kubelet has discarded but that still exist, oldest first. */
   readonly #discarded = new Set<string>();
+  /** Newest first. */
+  #inherited: InheritedLog[];
 
-  constructor(path: string, hasCollector = false) {
+  /** Of the logs that are already there, keeps those of `podUids`, the Pods that the kubelet has. */
+  constructor(path: string, hasCollector = false, podUids: readonly string[] = []) {
     this.path = path;
     this.#hasCollector = hasCollector;
     if (!hasCollector) rmSync(path, { recursive: true, force: true });
     mkdirSync(path, { recursive: true });
-    // Nothing writes to files left over from before a restart.
-    for (const { files } of this.list()) {
-      for (const file of files) this.#discarded.add(file.path);
-    }
+    this.#inherited = this.list()
+      .map(toInheritedLog)
+      .toSorted((a, b) => b.restartCount - a.restartCount);
+    this.#discardInherited(({ uid }) => !podUids.includes(uid));
+  }
+
+  /** Returns a container's logs from before the machine restarted, newest first. */
+  findInherited(uid: string, container: string): ReadableLog[] {
+    return this.#inherited
+      .filter((log) => log.uid === uid && log.container === container)
+      .map(({ paths }) => ({
+        fileIndex: paths.length - 1,
+        getPath: (index) => paths[index],
+        closed: true,
+        waitForOutput: async () => {},
+      }));
+  }
+
+  /** Discards a removed Pod's logs from before the machine restarted. */
+  forgetPod(uid: string): void {
+    this.#discardInherited((log) => log.uid === uid);
   }
 
   /** Returns the path of the log file for a new container run. */
@@ -62,6 +91,10 @@ export class LogFolder {
   ): string {
     const folder = `${namespace}_${name.slice(0, maxPodNameLength)}_${uid}`;
     const path = join(this.path, folder, container, `${restartCount}.log`);
+    this.#discardInherited(
+      (log) =>
+        log.uid === uid && log.container === container && log.restartCount !== restartCount - 1,
+    );
     // A file with this name may be left over from before a restart.
     this.#discarded.delete(path);
     return path;
@@ -97,6 +130,12 @@ export class LogFolder {
     });
   }
 
+  #discardInherited(matches: (log: InheritedLog) => boolean): void {
+    for (const path of this.#inherited.filter(matches).flatMap(({ paths }) => paths))
+      this.#discarded.add(path);
+    this.#inherited = this.#inherited.filter((log) => !matches(log));
+  }
+
   #delete(path: string): void {
     this.#discarded.delete(path);
     rmSync(path, { force: true });
@@ -106,6 +145,12 @@ export class LogFolder {
       rmdirSync(dirname(dirname(path)));
     } catch {}
   }
+}
+
+function toInheritedLog({ name, files }: ContainerLogInfo): InheritedLog {
+  const [, uid = '', container = '', restartCount] = /_([^_]+)\/(.+)\/(\d+)\.log$/.exec(name) ?? [];
+  const paths = files.map(({ path }) => path);
+  return { uid, container, restartCount: Number(restartCount), paths };
 }
 
 function listSubdirectories(path: string): string[] {

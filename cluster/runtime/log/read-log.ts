@@ -1,8 +1,7 @@
 import { Readable } from 'node:stream';
 import type { LogConnection } from '../../kubernetes/http/pod-connection.ts';
-import { LogCursor } from './log-cursor.ts';
+import { LogCursor, type ReadableLog } from './log-cursor.ts';
 import { formatLogTime, type LogLine } from './log-line.ts';
-import type { LogWriter } from './log-writer.ts';
 
 /** Selects which log lines to return and how to format them. */
 export type ReadLogOptions = Pick<
@@ -11,13 +10,13 @@ export type ReadLogOptions = Pick<
 >;
 
 /** Streams a container's output. With `follow`, the stream stays open until the container exits. */
-export function readLog(log: LogWriter, options: ReadLogOptions): Readable {
+export function readLog(log: ReadableLog, options: ReadLogOptions): Readable {
   return Readable.from(limitBytes(readLines(log, options), options.limitBytes), {
     objectMode: false,
   });
 }
 
-async function* readLines(log: LogWriter, options: ReadLogOptions): AsyncGenerator<Buffer> {
+async function* readLines(log: ReadableLog, options: ReadLogOptions): AsyncGenerator<Buffer> {
   const cursor = new LogCursor(log);
   let skip =
     options.tailLines === undefined ? 0 : countLines(new LogCursor(log)) - options.tailLines;
