@@ -12,10 +12,12 @@ import type { AreaReport, CheckClusterOptions } from './conformance/check-cluste
 import type { FreshCluster } from './conformance/fresh-cluster.ts';
 import type { LiveCluster } from './daemon/control/cluster-view.ts';
 import type { PodReport } from './daemon/examine-pods.ts';
+import type { StopOptions } from './daemon/lock-holder.ts';
 import type { DaemonOptions } from './daemon/main.ts';
 import type { LogReader } from './daemon/read-logs.ts';
 import type { RunningCluster } from './daemon/running-cluster.ts';
 import type { StartedCluster } from './daemon/start-cluster.ts';
+import type { StoppedCluster } from './daemon/stop-cluster.ts';
 import type { ThrowawayCluster } from './daemon/throwaway-cluster.ts';
 import type { DiagnosisOptions, DiagnosisReport } from './diagnosis/diagnose-parts.ts';
 import type { DiagnosisCheck } from './diagnosis/diagnosis-cluster.ts';
@@ -94,6 +96,7 @@ export type {
   SceneEnd,
   SceneEvent,
   ServiceReport,
+  StoppedCluster,
   SyncReport,
   ThrowawayCluster,
 };
@@ -106,9 +109,12 @@ export async function findCluster(workspace: string): Promise<RunningCluster | u
   return (await import('./daemon/running-cluster.ts')).findCluster(workspace);
 }
 
-/** Stops a workspace's cluster, wherever it's running. Returns false if it isn't running. */
-export async function stopCluster(workspace: string): Promise<boolean> {
-  return (await import('./daemon/stop-cluster.ts')).stopCluster(workspace);
+/** Stops a workspace's cluster, wherever it's running. Returns undefined if it isn't running. */
+export async function stopCluster(
+  workspace: string,
+  options?: StopOptions,
+): Promise<StoppedCluster | undefined> {
+  return (await import('./daemon/stop-cluster.ts')).stopCluster(workspace, options);
 }
 
 /**

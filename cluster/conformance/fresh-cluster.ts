@@ -34,7 +34,7 @@ export async function startFreshCluster(
     }
   }
   const remove = async () => {
-    await stopCluster(root);
+    await stopCluster(root, { force: true });
     deleteThrowaway(root);
   };
   try {

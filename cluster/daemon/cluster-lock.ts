@@ -4,6 +4,7 @@ import type { ClusterFolder } from './cluster-folder.ts';
 import { acknowledgeFileSignal, readFileSignals } from './file-signal.ts';
 import { findLockHolder } from './find-lock-holder.ts';
 import { readLockFile, writeLockFile } from './lock-file.ts';
+import type { StopOptions } from './lock-holder.ts';
 import { createRunFolder } from './run-folder.ts';
 import { removeRunFolder } from './running-record.ts';
 
@@ -17,7 +18,7 @@ export interface ClusterLock {
    * Called when the cluster must stop: its directory is gone, another process has taken the lock,
    * or a client has requested a stop through a signal file.
    */
-  onStop: () => void;
+  onStop: (options: StopOptions) => void;
   /** Releases the lock and removes the run directory. */
   release(): void;
 }
@@ -68,11 +69,12 @@ function monitorLock(folder: ClusterFolder, runFolder: string): ClusterLock {
 
 function pollLock(folder: ClusterFolder, text: string | undefined, lock: ClusterLock): void {
   try {
-    if (readLockFile(folder) !== text) return void lock.onStop();
+    // Another daemon may already be using the same files.
+    if (readLockFile(folder) !== text) return void lock.onStop({ force: true });
     lock.onPoll();
     for (const signal of readFileSignals(folder)) {
       acknowledgeFileSignal(folder, signal);
-      if (signal === 'stop') lock.onStop();
+      if (signal === 'stop') lock.onStop({});
     }
   } catch {
     // The disk is full or unresponsive. The next poll will try again.

@@ -215,6 +215,15 @@ export class ClusterMachines {
     this.#network.setNameServer(server);
   }
 
+  /** Shuts all machines down at once, and returns the containers that didn't exit in time. */
+  async shutDown(gracePeriodSeconds: number, signal: AbortSignal): Promise<string[]> {
+    const machines = [...this.#machines.values()];
+    const left = await Promise.all(
+      machines.map((each) => each.shutDown(gracePeriodSeconds, signal)),
+    );
+    return left.flat().toSorted();
+  }
+
   async close(): Promise<void> {
     this.#isClosed = true;
     this.policies.close();

@@ -33,9 +33,10 @@ export async function findLegacyHolder(
     isReachable,
     unreachableReason: `Your cluster is running as process ${pid}, but commands can't reach it because its directory ${runFolder} was deleted.`,
     isAlive: () => pid !== undefined && isAlive(pid),
-    stop: async () => {
-      if (isReachable) await sendControlRequest(socket, { ask: 'stop' });
-      else if (pid !== undefined) process.kill(pid, 'SIGTERM');
+    stop: async (options) => {
+      if (isReachable) return sendControlRequest(socket, { ask: 'stop', ...options });
+      if (pid !== undefined) process.kill(pid, 'SIGTERM');
+      return null;
     },
     kill: () => {
       if (pid !== undefined) process.kill(pid, 'SIGKILL');

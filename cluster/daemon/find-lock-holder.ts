@@ -63,10 +63,10 @@ function createLockHolder(folder: ClusterFolder, lock: LockInfo, isReachable: bo
     isReachable,
     unreachableReason: `Your cluster is running in another container or on another computer (${host}) that shares this directory.`,
     isAlive: () => (isLocal ? isAlive(pid) : readLockFile(folder) === lockText),
-    stop: () =>
+    stop: (options) =>
       isReachable
-        ? sendControlRequest(getControlSocketPath(lock), { ask: 'stop' })
-        : sendFileSignal(folder, 'stop'),
+        ? sendControlRequest(getControlSocketPath(lock), { ask: 'stop', ...options })
+        : sendFileSignal(folder, 'stop').then(() => null),
     kill: () => {
       if (isLocal) process.kill(pid, 'SIGKILL');
     },

@@ -12,11 +12,13 @@ import { acquireClusterLock, type ClusterLock } from './cluster-lock.ts';
 import { ControlServer } from './control/control-server.ts';
 import { deleteThrowaway, resumeDeletion } from './delete-cluster.ts';
 import { isAbandoned, isResumable } from './is-abandoned.ts';
+import type { StopOptions } from './lock-holder.ts';
 import { type OpenCluster, type OpenClusterOptions, openCluster } from './open-cluster.ts';
 import { type PreparedSettings, prepareSettings } from './prepare-settings.ts';
 import { createPrivateFolder } from './private-folder.ts';
 import { getControlSocketPath, type RunningRecord, writeRunningRecord } from './running-record.ts';
 import { type SerializedStartError, serializeStartError } from './start-error.ts';
+import { containerGracePeriodSeconds } from './stop-cluster.ts';
 import { updateKubeconfig } from './update-kubeconfig.ts';
 
 /**
@@ -141,29 +143,39 @@ async function serveUntilShutdown(
   lock: ClusterLock,
 ): Promise<void> {
   const folder = new ClusterFolder(root);
-  let isShuttingDown = false;
-  const shutDown = async () => {
-    if (isShuttingDown) return;
-    isShuttingDown = true;
+  const isDisposable = () => isAbandoned(root) && !isResumable(root);
+  const gracePeriod = new AbortController();
+  let stopping: Promise<string[]> | undefined;
+  // The control plane stays up until the containers have exited, because they may need it to save
+  // their data.
+  const shutDown = ({ force }: StopOptions = {}) => {
+    if (force) gracePeriod.abort();
+    if (stopping) return stopping;
+    stopping = cluster.machines.shutDown(containerGracePeriodSeconds, gracePeriod.signal);
+    void stopping.then(exit);
     rmSync(folder.running, { force: true });
+    return stopping;
+  };
+  const exit = async () => {
     control.close();
     // esbuild runs as a separate process, which would briefly outlive this one.
     loadEsbuild().stop();
     // Closing can fail if the directory is gone. Everything that was written is already on disk.
     await cluster.close().catch((error) => console.error(error));
     lock.release();
-    if (isAbandoned(root) && !isResumable(root)) deleteThrowaway(root);
+    if (isDisposable()) deleteThrowaway(root);
     process.exit(0);
   };
-  const control = new ControlServer(cluster, getControlSocketPath(record), () => void shutDown());
+  const control = new ControlServer(cluster, getControlSocketPath(record), shutDown);
   await control.open();
   writeRunningRecord(folder, record);
   lock.onPoll = () => {
-    if (isShuttingDown) return;
-    if (cluster.state.isLost || isAbandoned(root)) void shutDown();
+    if (stopping) return;
+    if (cluster.state.isLost) void shutDown({ force: true });
+    else if (isAbandoned(root)) void shutDown({ force: isDisposable() });
     else control.repair();
   };
-  lock.onStop = () => void shutDown();
+  lock.onStop = shutDown;
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const)
     process.on(signal, () => void shutDown());
 }

@@ -3,30 +3,38 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { MachineFault } from '../../grader/index.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { findLockHolder } from './find-lock-holder.ts';
-import type { LockHolder } from './lock-holder.ts';
+import type { LockHolder, StopOptions } from './lock-holder.ts';
 
-/**
- * How long the daemon gets to stop its Pods before it's killed. Its objects are already on disk.
- */
-const gracePeriodMs = 20_000;
+/** How long containers get to exit when their cluster stops, as with `docker stop`. */
+export const containerGracePeriodSeconds = 10;
+/** How long the daemon gets to exit before it's killed. Its objects are already on disk. */
+const gracePeriodMs = containerGracePeriodSeconds * 1000 + 20_000;
 /** How long to wait for the killed process to disappear. */
 const killTimeoutMs = 5000;
 
+export interface StoppedCluster {
+  /** The containers that didn't exit in time, as `NAMESPACE/POD/CONTAINER`. */
+  readonly killed: readonly string[];
+}
+
 /**
  * Stops a workspace's cluster, wherever it's running, and waits until it has exited. Resolves to
- * false if it wasn't running. Throws MachineFault.
+ * undefined if it wasn't running. Throws MachineFault.
  */
-export async function stopCluster(root: string): Promise<boolean> {
+export async function stopCluster(
+  root: string,
+  options: StopOptions = {},
+): Promise<StoppedCluster | undefined> {
   const folder = new ClusterFolder(root);
   const holder = await findLockHolder(folder);
-  if (!holder) return false;
-  // Don't wait for a response, because a hung daemon won't send one.
-  holder.stop().catch(() => {});
-  if (await exitsWithin(gracePeriodMs, holder)) return true;
+  if (!holder) return undefined;
+  // Don't wait for the response yet, because a hung daemon won't send one.
+  const response = holder.stop(options).catch(() => null);
+  if (await exitsWithin(gracePeriodMs, holder)) return { killed: (await response) ?? [] };
   // Remove the lock first, or the daemon would be restarted.
   rmSync(folder.lockFile, { force: true });
   holder.kill();
-  if (await exitsWithin(killTimeoutMs, holder)) return true;
+  if (await exitsWithin(killTimeoutMs, holder)) return { killed: [] };
   throw new MachineFault(
     `Can't stop your cluster. ${holder.unreachableReason}`,
     "Stop it where it's running: npx course cluster down",

@@ -11,7 +11,7 @@ import { findCluster } from './running-cluster.ts';
 import { hasStageCopy, restoreStageCopy, saveStageCopy } from './stage-copy.ts';
 import { openStageFiles, readPassTime, seizeStageLock } from './stage-files.ts';
 import { startInBackground } from './start-cluster.ts';
-import { stopCluster } from './stop-cluster.ts';
+import { type StoppedCluster, stopCluster } from './stop-cluster.ts';
 import {
   getThrowawayLink,
   getThrowawayRoot,
@@ -149,10 +149,10 @@ export class ThrowawayCluster {
   }
 
   /** Stops the cluster if its goal can be continued later, and deletes it otherwise. */
-  async release(): Promise<void> {
-    if (!this.isResumable) return this.remove();
+  async release(): Promise<StoppedCluster | undefined> {
+    if (!this.isResumable) return void (await this.remove());
     this.#update({ isReleased: true, owner: undefined });
-    await stopCluster(this.root);
+    return stopCluster(this.root);
   }
 
   /** Returns whether `release` has stopped the cluster of this goal. */
@@ -166,9 +166,10 @@ export class ThrowawayCluster {
     // After a reboot, the previous owner's PID may belong to any process.
     if (!this.isWatchedElsewhere || !(await this.isRunning())) this.attach();
     this.#update({ isReleased: false });
+    const rollsBack = rollsBackTo !== undefined && this.canRollBack(rollsBackTo);
     // A cluster whose owner was killed may still be shutting down.
-    await stopCluster(this.root);
-    if (rollsBackTo !== undefined && this.canRollBack(rollsBackTo)) {
+    await stopCluster(this.root, { force: rollsBack });
+    if (rollsBack) {
       const record = { goal: goal!, index: rollsBackTo - 1, state: 'passed' } as const;
       openStageFiles(this.root).write('stage', record);
       restoreStageCopy(this.root, rollsBackTo);
@@ -187,7 +188,7 @@ export class ThrowawayCluster {
    * no cluster.
    */
   async remove(): Promise<void> {
-    await stopCluster(this.root);
+    await stopCluster(this.root, { force: true });
     deleteThrowaway(this.root);
   }
 }

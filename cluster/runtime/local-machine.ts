@@ -26,6 +26,7 @@ import { enforceFileLimit } from './pod/file-limits.ts';
 import { LocalPod, type PodOptions } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';
 import { enforceMemoryLimits, updateMemoryLimit } from './pod/memory-limits.ts';
+import { stopContainers } from './pod/stop-containers.ts';
 import { runProbe } from './probe/run-probe.ts';
 import { attachToContainer } from './terminal/attach-to-container.ts';
 import { execInContainer } from './terminal/exec-in-container.ts';
@@ -96,6 +97,7 @@ class LocalMachine implements Machine {
     for (const pod of this.#pods.values()) enforceFileLimit(pod);
   }, memoryCheckIntervalMs).unref();
   #events: MachineEvent[] = [];
+  #isShuttingDown = false;
 
   constructor(options: MachineOptions) {
     const {
@@ -121,6 +123,7 @@ class LocalMachine implements Machine {
   }
 
   execute(commands: readonly MachineCommand[]): void {
+    if (this.#isShuttingDown) return;
     for (const command of commands) {
       try {
         this.#executeOne(command);
@@ -167,6 +170,11 @@ class LocalMachine implements Machine {
 
   async usage(): Promise<ReadonlyMap<string, Usage>> {
     return measurePods([...this.#pods.values()]);
+  }
+
+  shutDown(gracePeriodSeconds: number, signal?: AbortSignal): Promise<string[]> {
+    this.#isShuttingDown = true;
+    return stopContainers([...this.#pods.values()], gracePeriodSeconds, signal);
   }
 
   async close(): Promise<void> {
@@ -344,6 +352,7 @@ class LocalMachine implements Machine {
   }
 
   #emit(event: MachineEvent): void {
+    if (this.#isShuttingDown) return;
     this.#events.push(event);
     this.onEvents();
   }

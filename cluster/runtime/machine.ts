@@ -24,6 +24,12 @@ export interface Machine {
   dialPort(uid: string, port: number): Promise<Duplex>;
   /** Returns the resource usage of each container, by id. */
   usage(): Promise<ReadonlyMap<string, Usage>>;
+  /**
+   * Gives the containers time to exit before `close`, and returns the names of those that didn't.
+   * From now on, the machine ignores commands and reports no events. The kubelet therefore restarts
+   * nothing, and doesn't take an interrupted Job's exit code for its result.
+   */
+  shutDown(gracePeriodSeconds: number, signal?: AbortSignal): Promise<string[]>;
   /** Kills all of the machine's processes and removes its files. */
   close(): Promise<void>;
 }

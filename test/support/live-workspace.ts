@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { ClusterClient } from '../../cluster/client/cluster-client.ts';
 import { HttpsBackend } from '../../cluster/client/https-backend.ts';
 import { ClusterFolder } from '../../cluster/daemon/cluster-folder.ts';
+import type { StopOptions } from '../../cluster/daemon/lock-holder.ts';
 import { findCluster, type RunningCluster } from '../../cluster/daemon/running-cluster.ts';
 import { startInBackground } from '../../cluster/daemon/start-cluster.ts';
 import { stopCluster } from '../../cluster/daemon/stop-cluster.ts';
@@ -69,9 +70,9 @@ export class LiveWorkspace {
   }
 
   /** Does what `course cluster down` does. */
-  async down(): Promise<void> {
+  async down(options?: StopOptions): Promise<void> {
     this.#recordProcesses();
-    if (this.#cluster) await stopCluster(this.root);
+    if (this.#cluster) await stopCluster(this.root, options);
     this.#cluster = undefined;
     this.#api?.backend.close();
   }
@@ -110,7 +111,7 @@ export class LiveWorkspace {
 
   /** Stops the cluster if it's running, and deletes all files. */
   async remove(): Promise<void> {
-    await this.down();
+    await this.down({ force: true });
     rmSync(this.#home, { recursive: true, force: true });
   }
 

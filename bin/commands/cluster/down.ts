@@ -1,6 +1,7 @@
 import {
   deleteCluster,
   readGoals,
+  type StoppedCluster,
   stopCluster,
   type ThrowawayCluster,
 } from '../../../cluster/index.ts';
@@ -27,15 +28,29 @@ export async function down(options: DownOptions): Promise<ExitCode> {
   const losses = options.delete ? await findKeptStages([throwaway?.root ?? root]) : [];
   if (!(await confirmLosses(losses))) return exitCode.notPassed;
   if (throwaway) {
-    await (options.delete ? throwaway.remove() : throwaway.release());
+    if (options.delete) await throwaway.remove();
+    else warnAboutKilled(await throwaway.release());
     printText(`${addWorkspaceFlag(await describeThrowaway(throwaway), options)}\n`);
     return exitCode.success;
   }
-  const wasRunning = await stopCluster(root);
+  const stopped = await stopCluster(root, { force: options.delete });
   if (options.delete) await deleteCluster(root);
-  const text = formatResult(wasRunning, options.delete === true);
+  else warnAboutKilled(stopped);
+  const text = formatResult(stopped !== undefined, options.delete === true);
   printText(`${addWorkspaceFlag(text, options)}\n`);
   return exitCode.success;
+}
+
+function warnAboutKilled(stopped: StoppedCluster | undefined): void {
+  if (!stopped?.killed.length) return;
+  const heading = t(
+    "These containers were killed, because they didn't exit within ten seconds of their stop signal:",
+  );
+  const advice = t(
+    'They may have lost unsaved data. To exit in time, a program has to handle that signal, usually SIGTERM.',
+  );
+  const names = stopped.killed.map((name) => `  ${name}\n`).join('');
+  printText(`${heading}\n${names}${advice}\n`, process.stderr);
 }
 
 async function describeThrowaway({ goal: name, root }: ThrowawayCluster): Promise<string> {

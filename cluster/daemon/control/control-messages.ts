@@ -2,6 +2,7 @@ import type { ContainerRequest, ContainerResponse } from '../../goals/engine/goa
 import type { CoreResponse, Interference } from '../../kubernetes/live/exchange.ts';
 import type { HostEndpoint } from '../../servers/services/service-listener.ts';
 import type { NewRequest } from '../../supervisor/request-queue.ts';
+import type { StopOptions } from '../lock-holder.ts';
 import type { ClusterView } from './cluster-view.ts';
 
 /**
@@ -26,7 +27,8 @@ export type ControlRequest =
   | { readonly ask: 'use'; readonly exercises: readonly string[] }
   /** Lets the Pods in namespaces with this prefix start without the learner's consent. */
   | { readonly ask: 'trust'; readonly prefix: string }
-  | { readonly ask: 'stop' };
+  /** Shuts the cluster down, and responds once its containers have had their time to exit. */
+  | ({ readonly ask: 'stop' } & StopOptions);
 
 /** The response type for each request type. */
 export interface ControlResponses {
@@ -39,7 +41,8 @@ export interface ControlResponses {
   inside: ContainerResponse;
   use: null;
   trust: null;
-  stop: null;
+  /** The containers that are killed. Older versions don't say. */
+  stop: readonly string[] | null;
 }
 
 /** One line of a response. */

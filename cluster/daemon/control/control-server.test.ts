@@ -23,7 +23,7 @@ function createFakeCluster(get: () => Promise<unknown>): OpenCluster {
 it('survives clients that disconnect before the response arrives', async () => {
   // An unhandled socket error would crash the daemon, or in this case the test run.
   const get = vi.fn(async () => 'x'.repeat(1_000_000));
-  const server = new ControlServer(createFakeCluster(get), path, () => {});
+  const server = new ControlServer(createFakeCluster(get), path, async () => []);
   await server.open();
   const request = { ask: 'get', url: '/', accept: '' } as const;
   for (let i = 0; i < 20; i++) {
@@ -40,7 +40,7 @@ it('recreates a deleted socket', async () => {
   const server = new ControlServer(
     createFakeCluster(async () => 'well'),
     path,
-    () => {},
+    async () => [],
   );
   await server.open();
   rmSync(path);

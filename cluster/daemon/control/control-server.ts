@@ -5,6 +5,7 @@ import { dirname } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CoreResponse, Interference } from '../../kubernetes/live/exchange.ts';
+import type { StopOptions } from '../lock-holder.ts';
 import type { OpenCluster } from '../open-cluster.ts';
 import { accessContainer } from './access-container.ts';
 import type { ClusterView } from './cluster-view.ts';
@@ -14,15 +15,18 @@ import { getClusterView } from './get-cluster-view.ts';
 /** How often to check for changes to send to a `follow` client. */
 const followIntervalMs = 250;
 
+/** Begins the shutdown, and resolves to the containers that didn't exit in time. */
+type Stop = (options: StopOptions) => Promise<readonly string[]>;
+
 /** Serves CLI commands on a Unix socket that only the current user can access. */
 export class ControlServer {
   readonly #cluster: OpenCluster;
   readonly #path: string;
-  readonly #stop: () => void;
+  readonly #stop: Stop;
   readonly #server: Server;
 
   /** `stop` is called when a client requests a shutdown. */
-  constructor(cluster: OpenCluster, path: string, stop: () => void) {
+  constructor(cluster: OpenCluster, path: string, stop: Stop) {
     this.#cluster = cluster;
     this.#path = path;
     this.#stop = stop;
@@ -86,7 +90,7 @@ export class ControlServer {
       case 'trust':
         return this.#cluster.consent.trustNamespaces(request.prefix);
       case 'stop':
-        return setImmediate(this.#stop) && null;
+        return this.#stop(request);
       case 'interfere':
         return this.#interfere(request.deed).then(() => null);
     }

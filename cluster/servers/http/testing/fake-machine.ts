@@ -21,6 +21,7 @@ export class FakeMachine implements Machine {
   execute(): void {}
   takeEvents = () => [];
   usage = async () => new Map();
+  shutDown = async () => [];
   close = async () => {};
 
   async readLog(connection: LogConnection): Promise<Readable> {

@@ -24,7 +24,7 @@ vi.mock('../../../../../cluster/daemon/start-cluster.ts', () => ({
   startInBackground: async ({ root }: { root: string }) => new FakeCluster(root).start(),
 }));
 vi.mock('../../../../../cluster/daemon/stop-cluster.ts', () => ({
-  stopCluster: async (root: string) => new FakeCluster(root).stop(),
+  stopCluster: async (root: string) => (new FakeCluster(root).stop() ? { killed: [] } : undefined),
 }));
 vi.mock('../../../../../cluster/daemon/running-cluster.ts', () => ({
   findCluster: async (root: string) => [new FakeCluster(root)].find((each) => each.isRunning),
