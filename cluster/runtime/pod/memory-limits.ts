@@ -7,7 +7,7 @@ import { readMemoryBytes, sumResidentBytes } from './process-usage.ts';
 
 /**
  * A Pod has to be over a limit by each of these in turn. The first is cheap, and clears most Pods.
- * The exact one is repeated, because a page counts twice if a process that shares it exits midway.
+ * The exact one is repeated, because a page counts more than once if another process maps it midway.
  */
 const measurements = [sumResidentBytes, readMemoryBytes, readMemoryBytes];
 

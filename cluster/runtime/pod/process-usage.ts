@@ -15,7 +15,14 @@ export interface ProcessUsage extends ProcessEntry {
   readonly cpuSeconds: number;
   /** Resident memory without mapped files. Pages that other processes share count in full. */
   readonly residentBytes: number;
+  readonly pageFaults?: number;
 }
+
+/**
+ * Between vfork and exec, a child reports all of its parent's memory as its own. It takes hardly any
+ * page faults there, while a child with its own address space takes about twenty right away.
+ */
+const minOwnPageFaults = 10;
 
 /** Returns a host process and all its descendants. */
 export type ReadTree = (root: number) => ProcessUsage[];
@@ -62,6 +69,7 @@ function readUsage(pid: number): ProcessUsage[] {
         parent: Number(fields[1]),
         podPid: Number(podPid),
         cpuSeconds: ticks / 100,
+        pageFaults: Number(fields[7]),
         residentBytes: parseBytes(status, 'RssAnon') + parseBytes(status, 'RssShmem'),
       },
     ];
@@ -79,21 +87,31 @@ export function sumResidentBytes(processes: readonly ProcessUsage[]): number {
  */
 export function readMemoryBytes(processes: readonly ProcessUsage[]): number {
   if (!existsSync('/proc/self/stat')) return sumResidentBytes(processes);
-  let bytes = 0;
-  let largestSharedBytes = 0;
-  for (const { pid } of processes) {
-    const rollup = readProcFile(pid, 'smaps_rollup');
-    if (rollup.includes('Pss_Anon:')) {
-      bytes += parseBytes(rollup, 'Pss_Anon') + parseBytes(rollup, 'Pss_Shmem');
-      continue;
-    }
-    // PSS takes Linux 5.3 and permission to trace the process. Without it, assume that processes map
-    // the same shared segments, as a database's do. One that has exited reports no sizes.
+  const shares = processes.map(readProportionalBytes);
+  let total = 0;
+  let largestAnon = 0;
+  let largestSegments = 0;
+  for (const [index, { pid }] of processes.entries()) {
     const status = readProcFile(pid, 'status');
-    bytes += parseBytes(status, 'RssAnon');
-    largestSharedBytes = Math.max(largestSharedBytes, parseBytes(status, 'RssShmem'));
+    const anon = parseBytes(status, 'RssAnon');
+    const segments = parseBytes(status, 'RssShmem');
+    const share = shares[index];
+    // A process that has exited or called exec since it was read has left its share to the others.
+    total += share === undefined ? anon : Math.min(share, anon + segments);
+    // Without PSS, assume that the processes map the same segments, as a database's do.
+    if (share === undefined) largestSegments = Math.max(largestSegments, segments);
+    largestAnon = Math.max(largestAnon, anon);
   }
-  return bytes + largestSharedBytes;
+  // Short-lived children mustn't hide their parent's leak by taking shares of it.
+  return Math.max(total + largestSegments, largestAnon);
+}
+
+/** Returns undefined before Linux 5.3, or without permission to trace the process. */
+function readProportionalBytes({ pid, pageFaults = 0 }: ProcessUsage): number | undefined {
+  const rollup = readProcFile(pid, 'smaps_rollup');
+  if (!rollup.includes('Pss_Anon:')) return undefined;
+  if (pageFaults < minOwnPageFaults) return 0;
+  return parseBytes(rollup, 'Pss_Anon') + parseBytes(rollup, 'Pss_Shmem');
 }
 
 function readProcFile(pid: number, name: string): string {
