@@ -75,16 +75,16 @@ it('finds no holder for a copied workspace, but still finds the holder of a move
 
 it('signals the daemon to exit when a stop file appears or its directory is deleted', async () => {
   lock = await acquireClusterLock(folder);
-  const ended = new Promise<void>((resolve) => {
+  const ended = new Promise((resolve) => {
     lock!.onStop = resolve;
   });
   writeFileSync(join(folder.path, 'stop'), '');
-  await ended;
-  const endedAgain = new Promise<void>((resolve) => {
+  expect(await ended).toEqual({});
+  const endedAgain = new Promise((resolve) => {
     lock!.onStop = resolve;
   });
   rmSync(join(root, 'w'), { recursive: true });
-  await endedAgain;
+  expect(await endedAgain).toEqual({ force: true });
 });
 
 it("ignores a lock from another host whose daemon doesn't respond", async () => {
@@ -110,7 +110,7 @@ it.skipIf(process.platform !== 'linux')(
       unreachableReason: expect.stringContaining(staleRunFolder),
     });
     expect(await findLockHolder(copy)).toBeUndefined();
-    await holder!.stop();
+    await holder!.stop({});
     await once(daemon, 'exit');
     expect(holder!.isAlive()).toBe(false);
     expect(await findLockHolder(folder)).toBeUndefined();

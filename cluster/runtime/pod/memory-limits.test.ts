@@ -47,7 +47,9 @@ describeBothModes((isolated) => {
     await host.waitForEvent('started', 'other');
     const exec = { command: ['sh', '-c', `${allocate(60e6)}; sleep 600; :`] };
     const probe = { exec, timeoutSeconds: 600 };
-    host.machine.execute([{ type: 'probe', probeId: 'p', container: 'other', probe }]);
+    host.machine.execute([
+      { type: 'probe', probeId: 'p', container: 'other', probeType: 'postStart', probe, ports: [] },
+    ]);
     expect(await host.waitForEvent('ended')).toMatchObject({ id: 'other', reason: 'OOMKilled' });
     expect(await measure(`${uid}-0`)).toBeGreaterThan(0);
   });
