@@ -7,6 +7,8 @@ export DEBIAN_FRONTEND=noninteractive
 apt-get update -qq
 apt-get install -y -qq --no-install-recommends etcd-server etcd-client bubblewrap iproute2 iptables nftables procps \
   git zip unzip tmux zsh fish ksh mksh curl wget bind9-dnsutils postgresql >/dev/null
+# Docker's own packages provide a runc, and conflict with this one.
+command -v runc >/dev/null || apt-get install -y -qq --no-install-recommends runc >/dev/null
 # The tests start their own servers, so stop the ones that these packages start. Leave an earlier installation alone.
 for service in mariadb redis-server; do
   [ ! -e /etc/init.d/$service ] || continue
@@ -22,9 +24,8 @@ if [ "${1:-}" = --nightly ] && ! command -v firefox >/dev/null; then
 fi
 if [ "${1:-}" = --nightly ]; then
   apt-get install -y -qq --no-install-recommends net-tools openssl perl >/dev/null
-  # For the dev container's test. Docker's own packages provide a runc, and conflict with this one.
+  # For the dev container's test.
   apt-get install -y -qq --no-install-recommends catatonit debian-archive-keyring >/dev/null
-  command -v runc >/dev/null || apt-get install -y -qq --no-install-recommends runc >/dev/null
   # WebKitGTK stands in for Safari. It has no headless mode, so it needs a virtual display.
   apt-get install -y -qq --no-install-recommends webkit2gtk-driver xvfb >/dev/null || echo "WebKit cannot be installed here."
   # Debian 12's git can't read a reftable. Only those tests use this one, so it isn't on the PATH.
@@ -32,6 +33,7 @@ if [ "${1:-}" = --nightly ]; then
     micromamba create -y -q --always-copy -p /usr/local/lib/newer-git --override-channels -c conda-forge 'git>=2.45' ||
     echo "A newer git cannot be installed here: it needs micromamba and conda-forge."
   bash "$(dirname "$0")/install-newer-fish.sh" || echo "A newer fish cannot be installed here: it needs Debian's archive."
+  bash "$(dirname "$0")/install-other-bubblewraps.sh" || echo "Other bubblewraps cannot be installed here: they need Debian's archive."
   apt-get install -y -qq --no-install-recommends nano vim vim-tiny neovim emacs-nox micro kakoune joe mc >/dev/null
   tools=/usr/local/lib/course-test-tools
   if [ -x "$tools/bin/hx" ] ||
