@@ -1,6 +1,6 @@
 // @module-tag slow
 import { afterEach, expect, it } from 'vitest';
-import { describeBothModes } from '../testing/isolation-modes.ts';
+import { describeBothModes, describeIsolated } from '../testing/isolation-modes.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 
 let host: TestMachine;
@@ -80,5 +80,14 @@ describeBothModes((isolated) => {
     host.start(uid, { name: 'small', ...stress('100M') }, { id: 'small' });
     expect(await host.waitForEvent('ended')).toMatchObject({ id: `${uid}-0`, reason: 'OOMKilled' });
     await expect.poll(() => measure('small')).toBeGreaterThan(100e6);
+  });
+});
+
+describeIsolated('with isolation', () => {
+  it('counts a process that has detached itself from its parent', async () => {
+    host = new TestMachine();
+    const script = `(setsid sh -c '${allocate(60e6)}; sleep 600; :' &); sleep 600`;
+    host.run({ command: ['sh', '-c', script], resources: limitTo('30Mi') });
+    expect(await host.waitForEvent('ended')).toMatchObject({ reason: 'OOMKilled' });
   });
 });
