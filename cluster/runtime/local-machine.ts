@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Duplex, Readable } from 'node:stream';
+import { badRequest } from 'course/kit';
 import { type MachineCommand, type MachineEvent, mountFailurePrefix } from '#kubernetes-logic';
 import { builtFile } from '../../grader/hosting.ts';
 import { removeTree } from '../../platform/index.ts';
@@ -25,6 +26,7 @@ import { enforceFileLimit } from './pod/file-limits.ts';
 import { LocalPod, type PodOptions } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';
 import { enforceMemoryLimits, updateMemoryLimit } from './pod/memory-limits.ts';
+import { stopContainers } from './pod/stop-containers.ts';
 import { runProbe } from './probe/run-probe.ts';
 import { attachToContainer } from './terminal/attach-to-container.ts';
 import { execInContainer } from './terminal/exec-in-container.ts';
@@ -95,6 +97,7 @@ class LocalMachine implements Machine {
     for (const pod of this.#pods.values()) enforceFileLimit(pod);
   }, memoryCheckIntervalMs).unref();
   #events: MachineEvent[] = [];
+  #isShuttingDown = false;
 
   constructor(options: MachineOptions) {
     const {
@@ -120,6 +123,7 @@ class LocalMachine implements Machine {
   }
 
   execute(commands: readonly MachineCommand[]): void {
+    if (this.#isShuttingDown) return;
     for (const command of commands) {
       try {
         this.#executeOne(command);
@@ -140,13 +144,16 @@ class LocalMachine implements Machine {
   }
 
   async readLog({ at, previous, ...logOptions }: LogConnection): Promise<Readable> {
-    const run = this.#pods.get(at.uid)?.getRuns(at.container)[previous ? 1 : 0];
+    const runs = this.#pods.get(at.uid)?.getRuns(at.container) ?? [];
+    const logs = [...runs.map(({ log }) => log), ...this.#logs.findInherited(at.uid, at.container)];
+    // While a container waits for its first restart, its only run is also its previous one.
+    const log = previous ? (logs[1] ?? logs.find(({ closed }) => closed)) : logs[0];
     // Matches the kubelet's message.
-    if (!run)
-      throw new Error(
+    if (!log)
+      throw badRequest(
         `${previous ? 'previous terminated ' : ''}container "${at.container}" in pod "${at.pod}" not found`,
       );
-    return readLog(run.log, logOptions);
+    return readLog(log, logOptions);
   }
 
   async openTerminal(connection: TerminalConnection): Promise<TerminalProcess> {
@@ -163,6 +170,11 @@ class LocalMachine implements Machine {
 
   async usage(): Promise<ReadonlyMap<string, Usage>> {
     return measurePods([...this.#pods.values()]);
+  }
+
+  shutDown(gracePeriodSeconds: number, signal?: AbortSignal): Promise<string[]> {
+    this.#isShuttingDown = true;
+    return stopContainers([...this.#pods.values()], gracePeriodSeconds, signal);
   }
 
   async close(): Promise<void> {
@@ -283,6 +295,7 @@ class LocalMachine implements Machine {
 
   async #removePod(uid: string): Promise<void> {
     this.#failedSandboxes.delete(uid);
+    this.#logs.forgetPod(uid);
     const pod = this.#pods.get(uid);
     if (!pod) return;
     this.#pods.delete(uid);
@@ -339,6 +352,7 @@ class LocalMachine implements Machine {
   }
 
   #emit(event: MachineEvent): void {
+    if (this.#isShuttingDown) return;
     this.#events.push(event);
     this.onEvents();
   }

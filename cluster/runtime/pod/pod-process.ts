@@ -75,6 +75,8 @@ export class PodProcess {
   readonly #child: ChildProcess;
   readonly #pending = new Map<number, PendingRequest>();
   readonly #exitHandlers = new Map<number, (exitCode: number, message?: string) => void>();
+  /** The container of each running command, by its PID inside the Pod. */
+  readonly #containers = new Map<number, string>();
   readonly #onConnection: PodProcessOptions['onConnection'];
   readonly #onDatagrams: PodProcessOptions['onDatagrams'];
   /** Resolves when the shim is ready. Rejects with its stderr if it fails to start. */
@@ -126,6 +128,11 @@ export class PodProcess {
     return this.#child.pid;
   }
 
+  /** Lists the PIDs inside the Pod of a container's commands: its own, exec, probes and hooks. */
+  listPids(container: string): number[] {
+    return [...this.#containers.keys()].filter((pid) => this.#containers.get(pid) === container);
+  }
+
   /** Creates a container's rootfs. Call this before running anything in the container. */
   createRootfs(rootfs: Rootfs): void {
     this.#send({ type: 'create-rootfs', ...rootfs });
@@ -154,6 +161,8 @@ export class PodProcess {
       );
       throw new Error((errors ?? output!).replace(/^bwrap: /, '').trim());
     }
+    this.#containers.set(pid, command.container);
+    void exitCode.then(() => this.#containers.delete(pid));
     return {
       pid,
       exitCode,

@@ -1,6 +1,5 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import type { Usage } from '../machine.ts';
 import {
   getProcessTree,
   listProcesses,
@@ -8,14 +7,22 @@ import {
   readStat,
 } from '../shim/process-table.ts';
 
-/**
- * The resource usage of a process in a Pod. It excludes memory shared with other processes, and
- * includes children that have exited.
- */
-export interface ProcessUsage extends ProcessEntry, Usage {
+/** A process in a Pod. */
+export interface ProcessUsage extends ProcessEntry {
   /** The PID inside the Pod. */
   readonly podPid: number;
+  /** Includes children that have exited. */
+  readonly cpuSeconds: number;
+  /** Resident memory without mapped files. Pages that other processes share count in full. */
+  readonly residentBytes: number;
+  readonly pageFaults?: number;
 }
+
+/**
+ * Between vfork and exec, a child reports all of its parent's memory as its own. It takes hardly any
+ * page faults there, while a child with its own address space takes about twenty right away.
+ */
+const minOwnPageFaults = 10;
 
 /** Returns a host process and all its descendants. */
 export type ReadTree = (root: number) => ProcessUsage[];
@@ -54,19 +61,66 @@ function readUsage(pid: number): ProcessUsage[] {
     const fields = readStat(pid);
     const ticks = fields.slice(11, 15).reduce((sum, field) => sum + Number(field), 0);
     const status = readFileSync(`/proc/${pid}/status`, 'latin1');
-    const sizes = Array.from(status.matchAll(/^Rss(?:Anon|Shmem):\s+(\d+) kB/gm), ([, kB]) => kB);
-    // NSpid lists the PIDs from the outermost namespace to the innermost.
-    const podPid = /^NSpid:.*?(\d+)$/m.exec(status)?.[1] ?? pid;
+    // NSpid lists the PIDs on the host, in the Pod and in the container.
+    const podPid = /^NSpid:\t\d+\t(\d+)/m.exec(status)?.[1] ?? pid;
     return [
       {
         pid,
         parent: Number(fields[1]),
         podPid: Number(podPid),
         cpuSeconds: ticks / 100,
-        memoryBytes: sizes.reduce((sum, kB) => sum + Number(kB) * 1024, 0),
+        pageFaults: Number(fields[7]),
+        residentBytes: parseBytes(status, 'RssAnon') + parseBytes(status, 'RssShmem'),
       },
     ];
   }, []);
+}
+
+/** Returns an upper bound for `readMemoryBytes` that costs nothing more to read. */
+export function sumResidentBytes(processes: readonly ProcessUsage[]): number {
+  return processes.reduce((sum, { residentBytes }) => sum + residentBytes, 0);
+}
+
+/**
+ * Returns the memory that these processes use, counting a shared page once, as a cgroup does. It
+ * adds up their proportional set sizes (PSS), for which Linux has to walk their page tables.
+ */
+export function readMemoryBytes(processes: readonly ProcessUsage[]): number {
+  if (!existsSync('/proc/self/stat')) return sumResidentBytes(processes);
+  const shares = processes.map(readProportionalBytes);
+  let total = 0;
+  let largestAnon = 0;
+  let largestSegments = 0;
+  for (const [index, { pid }] of processes.entries()) {
+    const status = readProcFile(pid, 'status');
+    const anon = parseBytes(status, 'RssAnon');
+    const segments = parseBytes(status, 'RssShmem');
+    const share = shares[index];
+    // A process that has exited or called exec since it was read has left its share to the others.
+    total += share === undefined ? anon : Math.min(share, anon + segments);
+    // Without PSS, assume that the processes map the same segments, as a database's do.
+    if (share === undefined) largestSegments = Math.max(largestSegments, segments);
+    largestAnon = Math.max(largestAnon, anon);
+  }
+  // Short-lived children mustn't hide their parent's leak by taking shares of it.
+  return Math.max(total + largestSegments, largestAnon);
+}
+
+/** Returns undefined before Linux 5.3, or without permission to trace the process. */
+function readProportionalBytes({ pid, pageFaults = 0 }: ProcessUsage): number | undefined {
+  const rollup = readProcFile(pid, 'smaps_rollup');
+  if (!rollup.includes('Pss_Anon:')) return undefined;
+  if (pageFaults < minOwnPageFaults) return 0;
+  return parseBytes(rollup, 'Pss_Anon') + parseBytes(rollup, 'Pss_Shmem');
+}
+
+function readProcFile(pid: number, name: string): string {
+  return readOr(() => readFileSync(`/proc/${pid}/${name}`, 'latin1'), '');
+}
+
+/** Parses a line such as `RssAnon: 12 kB`. Returns 0 if there is none. */
+function parseBytes(text: string, field: string): number {
+  return Number(new RegExp(`^${field}:\\s+(\\d+) kB`, 'm').exec(text)?.[1] ?? 0) * 1024;
 }
 
 /**
@@ -108,7 +162,7 @@ function readUsageFromPs(): ProcessUsage[] {
         parent: Number(parent),
         podPid: Number(pid),
         cpuSeconds,
-        memoryBytes: Number(rss) * 1024,
+        residentBytes: Number(rss) * 1024,
       };
     });
 }
