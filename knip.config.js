@@ -46,6 +46,7 @@ export default {
   ignoreExportsUsedInFile: true,
   ignoreDependencies: ['@commander-js/extra-typings', 'buffer', 'events', 'path-browserify'],
   ignoreBinaries: [
+    'bwrap',
     'mount',
     'nft',
     'umount',

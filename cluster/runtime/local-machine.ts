@@ -146,8 +146,7 @@ class LocalMachine implements Machine {
   async readLog({ at, previous, ...logOptions }: LogConnection): Promise<Readable> {
     const runs = this.#pods.get(at.uid)?.getRuns(at.container) ?? [];
     const logs = [...runs.map(({ log }) => log), ...this.#logs.findInherited(at.uid, at.container)];
-    // While a container waits for its first restart, its only run is also its previous one.
-    const log = previous ? (logs[1] ?? logs.find(({ closed }) => closed)) : logs[0];
+    const log = logs[previous ? 1 : 0];
     // Matches the kubelet's message.
     if (!log)
       throw badRequest(
@@ -252,7 +251,7 @@ class LocalMachine implements Machine {
     if (previous?.isEvicted) throw new Error('the Pod was evicted');
     if (volumes.length > 0 && this.#diskMonitor.mustWait(command.container))
       throw new Error(diskPressureMessage);
-    // Something inside the Pod killed its sandbox, so start a new one for the container.
+    // Something killed the Pod's sandbox, so start a new one for the container.
     if (previous && !previous.process.isAlive)
       this.#runSandbox({ ...command, ip: previous.ip, ...previous.config });
     const pod = this.#pods.get(command.pod.uid);

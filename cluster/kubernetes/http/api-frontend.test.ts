@@ -428,6 +428,18 @@ describe('the apiserver over HTTP', () => {
       });
     });
 
+    it.each([
+      [{ running: {} }, true],
+      [{ waiting: { reason: 'CrashLoopBackOff' } }, false],
+    ])('finds the run that crashed last for a container that is %j', (state, previous) => {
+      const pod = requestJson('GET', `${podsPath}/one`);
+      const lastState = { terminated: { exitCode: 1 } };
+      pod.status.containerStatuses = [{ name: 'main', state, lastState }];
+      send('PUT', `${podsPath}/one/status`, pod);
+      const { connect } = request('GET', `${podsPath}/one/log?container=main&previous=true`);
+      expect(connect).toMatchObject({ to: 'log', previous });
+    });
+
     it('connects to a container for exec', () => {
       const { connect } = request(
         'GET',

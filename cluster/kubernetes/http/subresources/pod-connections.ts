@@ -15,8 +15,7 @@ export function readLog(call: ApiCall): WebResponse {
   const container = chooseContainer(pod, query);
   // An unscheduled Pod has no logs yet, which isn't an error.
   if (!pod.spec?.nodeName) return { status: 204, headers: {}, body: '' };
-  const previous = parseQueryFlag(query.get('previous'));
-  requireLog(pod, container, previous);
+  const previous = choosePreviousRun(pod, container, parseQueryFlag(query.get('previous')));
   return connect({
     to: 'log',
     at: locateContainer(pod, container),
@@ -105,8 +104,16 @@ function chooseContainer({ metadata, spec }: Stored<Pod>, query: URLSearchParams
   );
 }
 
-/** Upstream: kubernetes pkg/kubelet/kubelet_pods.go, validateContainerLogStatus. */
-function requireLog({ metadata, status }: Stored<Pod>, container: string, previous: boolean): void {
+/**
+ * Returns whether to read the run before the newest one. While a container waits to restart, its
+ * newest run already counts as the previous one. Throws if there's no such run.
+ * Upstream: kubernetes pkg/kubelet/kubelet_pods.go, validateContainerLogStatus.
+ */
+function choosePreviousRun(
+  { metadata, status }: Stored<Pod>,
+  container: string,
+  previous: boolean,
+): boolean {
   const { containerStatuses, initContainerStatuses, ephemeralContainerStatuses } = status ?? {};
   const statuses = [containerStatuses, initContainerStatuses, ephemeralContainerStatuses].flatMap(
     (each) => each ?? [],
@@ -118,6 +125,7 @@ function requireLog({ metadata, status }: Stored<Pod>, container: string, previo
   const waiting = containerStatus?.state?.waiting;
   if (!previous && waiting && !containerStatus.lastState?.terminated)
     throw badRequest(`${subject} is waiting to start: ${waiting.reason || 'no reason given'}`);
+  return previous && !waiting;
 }
 
 function readSince({ query, apiserver }: ApiCall): number | undefined {
