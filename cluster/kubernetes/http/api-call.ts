@@ -27,7 +27,7 @@ export interface ApiCall {
   readonly hasUnconfinedPods: boolean;
   /** How to get isolated Pods on this computer. Null if they are. */
   readonly isolationAdvice: string | null;
-  readonly findLoadedImage: LoadedImages['find'];
+  readonly loadedImages: LoadedImages | undefined;
   readonly writeOptions: WriteOptions;
   /** Sends warnings to the client, whether or not the call succeeds. */
   warn(texts: readonly string[]): void;

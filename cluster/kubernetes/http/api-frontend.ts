@@ -40,7 +40,7 @@ export interface ApiFrontendOptions {
    */
   readonly hasUnconfinedPods?: boolean;
   readonly isolationAdvice?: ApiCall['isolationAdvice'];
-  readonly findLoadedImage?: ApiCall['findLoadedImage'];
+  readonly loadedImages?: ApiCall['loadedImages'];
   /** Returns the body of `/metrics`. If undefined, that path doesn't exist. */
   readonly scrape?: () => string;
   /** Lists the requests that flow control has queued. If undefined, that path doesn't exist. */
@@ -153,7 +153,7 @@ export class ApiFrontend {
       health = () => allHealthy,
       hasUnconfinedPods = false,
       isolationAdvice = null,
-      findLoadedImage = () => undefined,
+      loadedImages,
     } = this.#options;
     const resource = findResource(info, apiserver);
     const query = new URL(request.url, 'http://apiserver').searchParams;
@@ -172,7 +172,7 @@ export class ApiFrontend {
       health,
       hasUnconfinedPods,
       isolationAdvice,
-      findLoadedImage,
+      loadedImages,
       writeOptions,
       warn: (texts) => this.#warnings.push(...texts),
       registryOf,

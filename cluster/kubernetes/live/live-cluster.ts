@@ -177,7 +177,7 @@ export class LiveCluster {
       dumpRequests: (url): string => dumpRequests(dispatcher.waiting, url),
       hasUnconfinedPods: options.hasUnconfinedPods ?? false,
       isolationAdvice: options.isolationAdvice ?? null,
-      findLoadedImage: this.#loadedImages.find,
+      loadedImages: this.#loadedImages,
       health: () =>
         getControlPlaneHealth(
           this.#cluster.components.filter((name) => this.#backOffs.isWaiting(name)),

@@ -72,6 +72,7 @@ export class LiveNode {
         events: cluster.eventsOf(name),
         runtime: this.#runtime,
         runtimeState: this.#runtime.state,
+        loadedImages: options.loadedImages,
         runProbe: this.#runtime.runProbe,
         machine: () => this.#describe(),
         sources: {

@@ -139,8 +139,12 @@ export const kubeletEvents = {
       warning('Failed', 'Error: ErrImagePull'),
     ],
   }),
-  imageFailed: ({ name, image = '' }: Container, imageError: ImageErrorReason): KubeletEvent => {
-    const { reason, message } = describeImageError(imageError, image);
+  imageFailed: (
+    { name, image = '' }: Container,
+    imageError: ImageErrorReason,
+    advice?: string,
+  ): KubeletEvent => {
+    const { reason, message } = describeImageError(imageError, image, advice);
     return {
       reason: 'Failed',
       message: t('{container} cannot start: {detail}.', { container: name, detail: message }),

@@ -81,7 +81,9 @@ export class EphemeralContainerManager {
       !this.#isStarted(pod, ephemeral, statuses) &&
       this.#nodeOptions.images?.findError(pod, ephemeral);
     if (!reason) return undefined;
-    return { reason, message: describeImageError(reason, ephemeral.image ?? '').message, until: 0 };
+    const advice = this.#nodeOptions.images?.explainMissingTag(pod, ephemeral);
+    const error = describeImageError(reason, ephemeral.image ?? '', advice);
+    return { reason, message: error.message, until: 0 };
   }
 
   #findFailure(key: string): string | undefined {

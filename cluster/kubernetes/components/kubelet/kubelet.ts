@@ -10,6 +10,7 @@ import { ContainerPreparer, PodWorkers, type ProbeRunner, postReports } from '#k
 import type { Component } from '../../component.ts';
 import type { Caches } from '../../manager/caches.ts';
 import { ImageManager } from '../../node/images/image-manager.ts';
+import type { LoadedImages } from '../../node/images/loaded-images.ts';
 import { AllocationManager } from '../../node/resize/allocation-manager.ts';
 import type { RuntimeState } from '../../node/runtime/runtime-state.ts';
 import type { ClusterParts } from '../../parts.ts';
@@ -59,6 +60,7 @@ export interface KubeletOptions {
   readonly sources?: ContainerSources;
   /** For real containers: the runtime state that tracks the node's images and resizes. */
   readonly runtimeState?: RuntimeState;
+  readonly loadedImages?: LoadedImages;
   /** Additional machine details to report in the Node. */
   readonly description?: () => MachineDescription;
   /**
@@ -100,7 +102,7 @@ export class Kubelet implements Component {
         parts['kubelet/image-store'],
         options.runtimeState,
         clock,
-        options.sources?.loadedImage,
+        options.loadedImages,
       );
     this.#allocations =
       options.runtimeState &&

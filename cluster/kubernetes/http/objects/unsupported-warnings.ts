@@ -27,7 +27,7 @@ export function getUnsupportedWarnings(
   object: Unstructured,
   before?: Unstructured,
 ): string[] {
-  const { resource, info, hasUnconfinedPods, isolationAdvice } = call;
+  const { resource, info, hasUnconfinedPods, isolationAdvice, loadedImages } = call;
   if (resource.definition || info.subresource) return [];
   if (!before && resource.resource === 'storageclasses') return getProvisionerWarnings(object);
   if (!before && inertResources.includes(resource.resource))
@@ -35,7 +35,7 @@ export function getUnsupportedWarnings(
   if (hasUnconfinedPods && resource.resource === 'networkpolicies')
     return addAdvice([unenforcedPolicyWarning], isolationAdvice);
   const ignored = findIgnoredFields(resource.resource, object, before);
-  const isLoaded = (image: string) => call.findLoadedImage(info.namespace, image) !== undefined;
+  const isLoaded = (image: string) => loadedImages?.owns(info.namespace, image) ?? false;
   const addonWarnings = getAddonWarnings(resource.resource, object);
   return [
     ...(before ? [] : addonWarnings),

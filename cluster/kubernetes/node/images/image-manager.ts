@@ -9,17 +9,12 @@ import {
   type Stored,
   type StoredImage,
 } from 'course/kit';
-import type {
-  ContainerSources,
-  ImageErrorReason,
-  ImageGate,
-  LoadedImageInfo,
-  PodEvent,
-} from '#kubernetes-logic';
+import type { ImageErrorReason, ImageGate, LoadedImageInfo, PodEvent } from '#kubernetes-logic';
 import type { ClusterParts } from '../../parts.ts';
 import { type Run, toImageRequest } from '../runtime/pod-record.ts';
 import type { RuntimeState } from '../runtime/runtime-state.ts';
 import { isImageName } from './is-image-name.ts';
+import type { LoadedImages } from './loaded-images.ts';
 import { imageDisk, manifestOf, repositoryOf } from './manifest.ts';
 
 type ImageStorePart = ClusterParts['kubelet/image-store'];
@@ -39,16 +34,11 @@ export class ImageManager implements ImageGate {
   readonly #part: ImageStorePart;
   readonly #state: RuntimeState;
   readonly #clock: Clock;
-  readonly #findLoaded: ContainerSources['loadedImage'];
+  readonly #loaded: LoadedImages | undefined;
   #nextGcAt: number;
 
-  constructor(
-    part: ImageStorePart,
-    state: RuntimeState,
-    clock: Clock,
-    findLoaded?: ContainerSources['loadedImage'],
-  ) {
-    this.#findLoaded = findLoaded;
+  constructor(part: ImageStorePart, state: RuntimeState, clock: Clock, loaded?: LoadedImages) {
+    this.#loaded = loaded;
     this.#part = part;
     this.#state = state;
     this.#clock = clock;
@@ -56,16 +46,20 @@ export class ImageManager implements ImageGate {
   }
 
   isLoaded({ metadata }: Pod, { image }: Container): boolean {
-    return this.#findLoaded?.(metadata?.namespace, image) !== undefined;
+    return this.#loaded?.find(metadata?.namespace, image) !== undefined;
   }
 
-  findError({ metadata }: Pod, container: Container): ImageErrorReason | undefined {
+  explainMissingTag({ metadata }: Pod, { image }: Container): string | undefined {
+    return this.#loaded?.explainMissingTag(metadata?.namespace, image);
+  }
+
+  findError(pod: Pod, container: Container): ImageErrorReason | undefined {
     const request = toImageRequest(container);
     if (!isImageName(request.image)) return 'InvalidImageName';
-    const { outcome } = this.#ensure(
-      request,
-      this.#findLoaded?.(metadata?.namespace, request.image),
-    );
+    if (this.explainMissingTag(pod, container))
+      return request.policy === 'Never' ? 'ErrImageNeverPull' : 'ErrImagePull';
+    const loaded = this.#loaded?.find(pod.metadata?.namespace, request.image);
+    const { outcome } = this.#ensure(request, loaded);
     return outcome === 'Present' || outcome === 'Pulled' ? undefined : outcome;
   }
 

@@ -1,5 +1,5 @@
-import type { Node } from 'course/kit';
-import { expect, it } from 'vitest';
+import type { Node, Pod } from 'course/kit';
+import { describe, expect, it } from 'vitest';
 import { normalizeImageName } from '#kubernetes-logic';
 import { pods, SingleNodeCluster } from '../../testing/single-node-cluster.ts';
 import type { LoadedImageName } from './loaded-images.ts';
@@ -99,6 +99,9 @@ it.each(['course/goal', 'course/scene', 'course/check'])(
     });
     await node.run('after', {});
     await node.run('shop', { image: 'shop:1' });
+    node.loadedImages = [toImage('web:own', 1, { hidesSupplied: true })];
+    await node.run('other', {});
+    expect((await node.status('other')).ready).toBe(true);
     expect((await node.status('before')).imageID).toContain(toDigest(1));
     expect(await node.status('after')).toMatchObject({
       imageID: expect.not.stringContaining(toDigest(1)),
@@ -107,6 +110,77 @@ it.each(['course/goal', 'course/scene', 'course/check'])(
     expect((await node.status('shop')).imageID).toContain(toDigest(2));
   },
 );
+
+describe('a loaded image that hides a supplied one', () => {
+  const own = toImage('web:own', 1, { hidesSupplied: true });
+  const advice = /loaded web:own, but not .*`npx course cluster load --remove web:own`/;
+
+  it.each(['web:1', 'web', 'docker.io/library/web:1', 'localhost/web:1', `web@${toDigest(2)}`])(
+    'keeps %s from running, and says why',
+    async (image) => {
+      const node = new SingleNodeCluster();
+      node.loadedImages = [own];
+      await node.run('app', { image });
+      await node.backend.advance(5);
+      expect((await node.status('app')).state!.waiting).toEqual({
+        reason: 'ImagePullBackOff',
+        message: expect.stringMatching(advice),
+      });
+      expect(await node.events('app')).toContainEqual(expect.stringMatching(advice));
+    },
+  );
+
+  it('also hides a supplied tag that the node has pulled', async () => {
+    const node = new SingleNodeCluster();
+    await node.run('before', {});
+    node.loadedImages = [own];
+    await node.run('after', { imagePullPolicy: 'Never' });
+    expect((await node.status('before')).ready).toBe(true);
+    expect((await node.status('after')).state!.waiting).toEqual({
+      reason: 'ErrImageNeverPull',
+      message: expect.stringMatching(advice),
+    });
+  });
+
+  it('hides it from an ephemeral container', async () => {
+    const node = new SingleNodeCluster();
+    node.loadedImages = [own];
+    await node.run('app', { image: 'web:own' });
+    await node.send('PATCH', `${pods}/app/ephemeralcontainers`, {
+      spec: { ephemeralContainers: [{ name: 'debug', image: 'web:1' }] },
+    });
+    const { status } = await node.get<Pod>(`${pods}/app`);
+    expect(status!.ephemeralContainerStatuses![0]!.state!.waiting!.message).toMatch(advice);
+  });
+
+  it('lets a waiting Pod start as soon as it is removed', async () => {
+    const node = new SingleNodeCluster();
+    node.loadedImages = [own];
+    await node.run('app', {});
+    await node.backend.advance(80);
+    node.loadedImages = [];
+    await node.backend.advance(3);
+    expect((await node.status('app')).ready).toBe(true);
+  });
+
+  it("doesn't own a repository of the same name elsewhere", async () => {
+    const node = new SingleNodeCluster();
+    node.loadedImages = [toImage('ghcr.io/ada/web:own', 1)];
+    await node.run('app', {});
+    expect((await node.status('app')).ready).toBe(true);
+  });
+});
+
+it("names the loaded tags in a goal too, if the course doesn't supply the image", async () => {
+  const node = new SingleNodeCluster();
+  node.loadedImages = [toImage('shop:2', 2), toImage('shop:1', 1)];
+  const metadata = { labels: { 'course/goal': 'x' } };
+  await node.send('PATCH', '/api/v1/namespaces/default', { metadata });
+  await node.run('app', { image: 'shop:3' });
+  const { message } = (await node.status('app')).state!.waiting!;
+  expect(message).toContain("You've loaded shop:1, shop:2, but not shop:3.");
+  expect(message).not.toContain('--remove');
+});
 
 it.each([
   ['', 'image will run as root'],
@@ -132,5 +206,8 @@ it("doesn't warn about a substitute whose real image is loaded", async () => {
   await node.backend.advance(2);
   expect(await create()).toContain('ignores the tag v3');
   node.loadedImages = [toImage('luksa/kubia:v3', 1)];
+  expect(await create()).not.toContain('ignores');
+  // The substitute won't run for any other tag either.
+  node.loadedImages = [toImage('luksa/kubia:v4', 1)];
   expect(await create()).not.toContain('ignores');
 });

@@ -147,18 +147,28 @@ export class ContainerStarter {
   #awaitImage(pod: Pod, container: Container, now: number): KubeletEvent[] | undefined {
     const { name, image = '' } = container;
     const { images } = this.#nodeOptions;
-    const backOff = this.#images.check(container, now);
+    const missingTag = images?.explainMissingTag(pod, container);
+    const backOff = this.#images.check(container, now, missingTag);
     if (backOff && !images?.isLoaded(pod, container)) {
-      // Look again soon, because loading the image ends the back-off.
+      // Look again soon, because loading or removing an image may end the back-off.
       const until = Math.min(backOff.until, now + retryDelayMs);
       const event = kubeletEvents.imageBackOff(container, backOff.until - now);
       return this.#setWaiting(name, { ...backOff, until }, event);
     }
     const reason = images?.findError(pod, container);
     if (!reason) return undefined;
-    const { message } = describeImageError(reason, image);
+    if (missingTag && reason === 'ErrImagePull') {
+      const waitReason = this.#images.recordFailure(container, missingTag, now, missingTag);
+      this.waitReasons.set(name, waitReason);
+      return [kubeletEvents.noImage(container, missingTag)];
+    }
+    const { message } = describeImageError(reason, image, missingTag);
     const waitReason = { reason, message, until: now + retryDelayMs };
-    return this.#setWaiting(name, waitReason, kubeletEvents.imageFailed(container, reason));
+    return this.#setWaiting(
+      name,
+      waitReason,
+      kubeletEvents.imageFailed(container, reason, missingTag),
+    );
   }
 
   #awaitConfig(name: string, message: string, now: number): KubeletEvent[] {

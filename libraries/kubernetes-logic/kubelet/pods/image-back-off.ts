@@ -12,6 +12,8 @@ interface PullFailure {
   /** The backoff after this failure. */
   readonly waitMs: number;
   readonly at: number;
+  /** What `ImageGate.explainMissingTag` said at the time. */
+  readonly missingTag: string | undefined;
 }
 
 /**
@@ -22,21 +24,27 @@ export class ImageBackOff {
   readonly #failures = new Map<string, PullFailure>();
 
   /** Records a failed pull and returns the container's initial wait reason. */
-  recordFailure({ name, image = '' }: Container, message: string, now: number): WaitReason {
+  recordFailure(
+    { name, image = '' }: Container,
+    message: string,
+    now: number,
+    missingTag?: string,
+  ): WaitReason {
     const previous = this.#failures.get(name);
     const waitMs =
       previous?.image === image ? Math.min(2 * previous.waitMs, maxDelayMs) : initialDelayMs;
-    this.#failures.set(name, { image, message, waitMs, at: now });
+    this.#failures.set(name, { image, message, waitMs, at: now, missingTag });
     return { reason: 'ErrImagePull', message, until: now + showErrorMs };
   }
 
   /**
    * Returns why the container must wait, or undefined if the pull can be retried. A different image
-   * can be pulled right away.
+   * can be pulled right away, and so can one whose loaded tags have changed.
    */
-  check({ name, image = '' }: Container, now: number): WaitReason | undefined {
+  check({ name, image = '' }: Container, now: number, missingTag?: string): WaitReason | undefined {
     const last = this.#failures.get(name);
-    if (last?.image !== image || now >= last.at + last.waitMs) return undefined;
+    if (last?.image !== image || last.missingTag !== missingTag) return undefined;
+    if (now >= last.at + last.waitMs) return undefined;
     if (now < last.at + showErrorMs)
       return { reason: 'ErrImagePull', message: last.message, until: last.at + showErrorMs };
     const message = `Back-off pulling image "${image}": ErrImagePull: ${last.message}`;

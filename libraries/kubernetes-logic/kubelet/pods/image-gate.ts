@@ -10,24 +10,27 @@ export interface ImageGate {
   findError(pod: Pod, container: Container): ImageErrorReason | undefined;
   /** Returns whether the learner has loaded the image, so that it needs no pull. */
   isLoaded(pod: Pod, container: Container): boolean;
+  /** Says what to do if the learner has loaded only other tags of the image. */
+  explainMissingTag(pod: Pod, container: Container): string | undefined;
 }
 
 /**
- * Returns the Event reason and message for an image error.
+ * Returns the Event reason and message for an image error. `advice` replaces the usual explanation.
  * Upstream: kubernetes v1.32, pkg/kubelet/images/image_manager.go.
  */
 export function describeImageError(
   imageError: ImageErrorReason,
   image: string,
+  advice?: string,
 ): { readonly reason: string; readonly message: string } {
   return {
     ErrImageNeverPull: {
       reason: 'ErrImageNeverPull',
-      message: `Container image "${image}" is not present with pull policy of Never. ${suggestLoading(image)}`,
+      message: `Container image "${image}" is not present with pull policy of Never. ${advice ?? suggestLoading(image)}`,
     },
     ErrImagePull: {
       reason: 'Failed',
-      message: `Failed to pull image "${image}": ensureImage in kubelet/image-store returned ErrImagePull`,
+      message: `Failed to pull image "${image}": ${advice ?? 'ensureImage in kubelet/image-store returned ErrImagePull'}`,
     },
     InvalidImageName: {
       reason: 'InspectFailed',
