@@ -7,7 +7,10 @@ all kinds:
     kind: help
   - why: The course warns of what it stores and does not act on.
     kind: warnings
-    ours: ^this cluster (ignores|can't mount|doesn't support the provisioner|stores \w+ objects)
+    ours: ^this cluster (ignores|drops|can't mount|doesn't support the provisioner|stores \w+ objects)
+  - why: The course warns of a container that runs here, but would crash on a real node.
+    kind: warnings
+    ours: would fail on a real cluster
   - why: The items of a list keep their type. Clients fill it in anyway, and people's scripts for this cluster may read it.
     real: '^items\[\d+\]\.(apiVersion|kind): absent'
   - why: The real server blames itself with 500 for these mistakes of the client. The course says what is wrong, or ignores it.

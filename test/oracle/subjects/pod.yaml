@@ -78,6 +78,7 @@ cases:
   an overhead of its own: { create: { spec.overhead.cpu: 10m } }
   features that are off: { create: { spec.hostnameOverride: db, 'spec.containers[0].lifecycle.stopSignal': SIGUSR1, 'spec.containers[0].restartPolicy': Never, 'spec.containers[0].restartPolicyRules': [{ action: Restart, exitCodes: { operator: In, values: [42] } }] } }
   a variable from a file: { create: { 'spec.containers[0].env': [{ name: A, valueFrom: { fileKeyRef: { volumeName: data, path: a.env, key: A } } }] } }
+  a trust bundle: { create: { spec.volumes: [{ name: ca, projected: { sources: [{ clusterTrustBundle: { name: example, path: ca.pem } }] } }] } }
   a Pod certificate: { create: { spec.volumes: [{ name: tls, projected: { sources: [{ podCertificate: { signerName: example.com/ca, keyType: ED25519, credentialBundlePath: tls.pem } }] } }] } }
   a user namespace: { create: { spec.hostUsers: false, 'spec.containers[0].securityContext.procMount': Unmasked } }
   a user namespace and host namespaces: { create: { spec.hostUsers: false, spec.hostNetwork: true, spec.hostPID: true, spec.hostIPC: true, spec.securityContext: null, spec.shareProcessNamespace: null } }

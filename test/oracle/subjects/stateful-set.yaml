@@ -29,6 +29,8 @@ cases:
   scale up: { request: PATCH $object/scale, body: { spec: { replicas: 5 } } }
   scale below zero: { request: PATCH $object/scale, body: { spec: { replicas: -1 } } }
   OnDelete with a partition: { create: { spec.updateStrategy.type: OnDelete } }
+  several Pods at once: { create: { spec.updateStrategy.rollingUpdate.maxUnavailable: 2 } }
+  several Pods at once from now on: { update: { spec.updateStrategy.rollingUpdate.maxUnavailable: 2 } }
   a mount of a claim: { create: { 'spec.template.spec.containers[0].volumeMounts': [{ name: data, mountPath: /data }] } }
   a mount of nothing: { create: { 'spec.template.spec.containers[0].volumeMounts': [{ name: other, mountPath: /data }] } }
   a larger claim: { update: { 'spec.volumeClaimTemplates[0].spec.resources.requests.storage': 2Gi } }

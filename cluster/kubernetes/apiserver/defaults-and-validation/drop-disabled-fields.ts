@@ -1,4 +1,4 @@
-import { isObject, type Unstructured } from 'course/kit';
+import { deepEqual, isObject, type Unstructured } from 'course/kit';
 import { findTemplate } from './pods/find-template.ts';
 
 /** Returns the value to keep for a disabled field, or undefined to remove it. */
@@ -11,10 +11,12 @@ const remove: Replacer = () => undefined;
 /** The Pod spec fields whose feature gates are off in 1.34. */
 const disabledPodFields: readonly DisabledField[] = [
   ['hostnameOverride', remove],
+  ['volumes.projected.sources.clusterTrustBundle', remove],
   ['volumes.projected.sources.podCertificate', remove],
   ['containers.restartPolicy', remove],
   ['initContainers.restartPolicy', (policy) => (policy === 'Always' ? policy : undefined)],
   ...['containers', 'initContainers', 'ephemeralContainers'].flatMap((list): DisabledField[] => [
+    [`${list}.lifecycle.stopSignal`, remove],
     [`${list}.restartPolicyRules`, remove],
     [`${list}.env.valueFrom.fileKeyRef`, remove],
   ]),
@@ -52,6 +54,7 @@ const disabledPathsByResource: Readonly<Record<string, readonly string[]>> = {
     'spec.perDeviceNodeSelection',
     'spec.sharedCounters',
   ],
+  statefulsets: ['spec.updateStrategy.rollingUpdate.maxUnavailable'],
   volumeattachments: ['status.attachError.errorCode', 'status.detachError.errorCode'],
 };
 
@@ -68,6 +71,18 @@ export function dropDisabledFields(
     const path = field.split('.');
     return hasPath(old, path) ? result : (replaceAt(result, path, replace) as Unstructured);
   }, object);
+}
+
+/** Returns the paths of the fields that `dropDisabledFields` removes, other than from the status. */
+export function findDroppedFields(
+  resource: string,
+  object: Unstructured,
+  old?: Unstructured,
+): string[] {
+  return listDisabledFields(resource, object)
+    .filter(([field]) => !field.startsWith('status.') && !hasPath(old, field.split('.')))
+    .filter(([field, replace]) => !deepEqual(replaceAt(object, field.split('.'), replace), object))
+    .map(([field]) => field);
 }
 
 function listDisabledFields(resource: string, object: Unstructured): DisabledField[] {

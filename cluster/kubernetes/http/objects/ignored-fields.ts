@@ -1,4 +1,4 @@
-import { deepEqual, isObject, type Unstructured } from 'course/kit';
+import { deepEqual, isObject, type LabelSelector, type Unstructured } from 'course/kit';
 import { nginxAnnotations } from '../../components/ingress-router/path-patterns.ts';
 import { findPodSpec } from '../../objects/find-pod-spec.ts';
 
@@ -8,8 +8,11 @@ const ignoredPodFields = [
   'hostNetwork',
   'hostPID',
   'hostUsers',
+  'os',
   'runtimeClassName',
   'setHostnameAsFQDN',
+  'securityContext.appArmorProfile.localhostProfile',
+  'securityContext.seccompProfile.localhostProfile',
   'securityContext.seLinuxChangePolicy',
   'securityContext.seLinuxOptions',
   'securityContext.supplementalGroups',
@@ -17,18 +20,31 @@ const ignoredPodFields = [
   'securityContext.sysctls',
   'topologySpreadConstraints.nodeAffinityPolicy',
   'topologySpreadConstraints.nodeTaintsPolicy',
+  'topologySpreadConstraints.whenUnsatisfiable',
+  'volumes.emptyDir.sizeLimit',
+  ...['podAffinity', 'podAntiAffinity'].flatMap((kind) => [
+    `affinity.${kind}.preferredDuringSchedulingIgnoredDuringExecution`,
+    `affinity.${kind}.requiredDuringSchedulingIgnoredDuringExecution.namespaceSelector`,
+  ]),
   ...['containers', 'initContainers'].flatMap((list) =>
     [
+      'resources.limits.ephemeral-storage',
+      'securityContext.appArmorProfile.localhostProfile',
       'securityContext.capabilities.add',
       'securityContext.privileged',
       'securityContext.procMount',
+      'securityContext.seccompProfile.localhostProfile',
+      'securityContext.seLinuxOptions',
       'volumeDevices',
+      'volumeMounts.mountPropagation',
     ].map((path) => `${list}.${path}`),
   ),
 ];
 
 /** Paths of the ignored fields in other objects, by resource. */
 const ignoredFieldsByResource: Readonly<Record<string, readonly string[]>> = {
+  clusterroles: ['aggregationRule'],
+  daemonsets: ['spec.updateStrategy.rollingUpdate.maxSurge'],
   endpointslices: ['endpoints.hints'],
   persistentvolumeclaims: [
     'spec.dataSource',
@@ -36,6 +52,7 @@ const ignoredFieldsByResource: Readonly<Record<string, readonly string[]>> = {
     'spec.volumeAttributesClassName',
   ],
   persistentvolumes: ['spec.volumeAttributesClassName'],
+  poddisruptionbudgets: ['spec.unhealthyPodEvictionPolicy'],
   prioritylevelconfigurations: [
     'spec.exempt.lendablePercent',
     'spec.exempt.nominalConcurrencyShares',
@@ -49,17 +66,33 @@ const ignoredFieldsByResource: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+/** The capabilities that a container here can act as if it had. */
+const imitatedCapabilities = /^(CHOWN|DAC_OVERRIDE|FOWNER|NET_BIND_SERVICE|SETGID|SETUID)$/i;
+
 /**
- * The value that this cluster assumes, for fields where that isn't false, empty or 0. For example, a
- * `borrowingLimitPercent` of 0 forbids borrowing.
+ * Recognizes the values that this cluster honors, for fields where those aren't just false, empty
+ * or 0. For example, a `borrowingLimitPercent` of 0 forbids borrowing.
  */
-const unusualDefaults = new Map<string, unknown>([
-  ['borrowingLimitPercent', undefined],
-  ['hostUsers', true],
-  ['nodeAffinityPolicy', 'Ignore'],
-  ['nodeTaintsPolicy', 'Ignore'],
-  ['procMount', 'Default'],
+const honoredValues = new Map<string, (value: unknown) => boolean>([
+  ['add', (names) => (names as string[]).every((name) => imitatedCapabilities.test(name))],
+  ['borrowingLimitPercent', () => false],
+  ['hostUsers', (value) => value === true],
+  ['maxSurge', (value) => value === 0 || value === '0%'],
+  ['mountPropagation', (value) => value === 'None'],
+  ['namespaceSelector', (selector) => selectsByName(selector as LabelSelector)],
+  ['nodeAffinityPolicy', (value) => value === 'Ignore'],
+  ['nodeTaintsPolicy', (value) => value === 'Ignore'],
+  ['os', (value) => deepEqual(value, { name: 'linux' })],
+  ['procMount', (value) => value === 'Default'],
+  ['unhealthyPodEvictionPolicy', (value) => value === 'AlwaysAllow'],
+  ['whenUnsatisfiable', (value) => value === 'DoNotSchedule'],
 ]);
+
+/** The scheduler knows no label of a namespace but its name. */
+function selectsByName({ matchLabels = {}, matchExpressions = [] }: LabelSelector): boolean {
+  const keys = [...Object.keys(matchLabels), ...matchExpressions.map(({ key }) => key)];
+  return keys.every((key) => key === 'kubernetes.io/metadata.name');
+}
 
 /** Returns the ignored fields that the object sets, except those unchanged since `before`. */
 export function findIgnoredFields(
@@ -73,7 +106,11 @@ export function findIgnoredFields(
     ...(podSpec ? ignoredPodFields.map((path) => `${podSpec.path}.${path}`) : []),
   ];
   const annotations = resource === 'ingresses' ? findIgnoredAnnotations(object, before) : [];
-  return [...annotations, ...paths.filter((path) => hasNewValue(object, before, path))];
+  const fields = paths
+    .filter((path) => hasNewValue(object, before, path))
+    // The whole constraint is ignored, not just the field that makes it optional.
+    .map((path) => path.replace(/\.whenUnsatisfiable$/, ' with ScheduleAnyway'));
+  return [...annotations, ...fields];
 }
 
 /** An annotation that turns a feature off, such as `ssl-redirect: "false"`, needs no warning. */
@@ -105,7 +142,8 @@ function listValues(value: unknown, keys: readonly string[]): unknown[] {
   if (Array.isArray(value)) return value.flatMap((each) => listValues(each, keys));
   if (key === undefined)
     return (isObject(value) ? Object.keys(value).length > 0 : value) ? [value] : [];
-  if (!isObject(value) || !Object.hasOwn(value, key)) return [];
-  if (!unusualDefaults.has(key)) return listValues(value[key], rest);
-  return value[key] === unusualDefaults.get(key) ? [] : [value[key]];
+  if (!isObject(value) || value[key] === undefined || value[key] === null) return [];
+  const isHonored = honoredValues.get(key);
+  if (!isHonored) return listValues(value[key], rest);
+  return isHonored(value[key]) ? [] : [value[key]];
 }

@@ -19,6 +19,7 @@ export function addAdvice(warnings: string[], advice?: string | null): string[] 
 /** Paths of the Pod spec fields that only work if the Pod has its own file system and users. */
 const fieldsNeedingIsolation = [
   'hostAliases',
+  'shareProcessNamespace',
   ...['runAsUser', 'runAsGroup', 'fsGroup'].map((field) => `securityContext.${field}`),
   ...['containers', 'initContainers'].flatMap((list) =>
     [

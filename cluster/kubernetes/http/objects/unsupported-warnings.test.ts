@@ -71,6 +71,26 @@ describe.each([
     expect(edit(changed)).toBe('');
   });
 
+  it('warns about a field that is dropped', () => {
+    warningsOf('POST', deployments, 'json', deployment());
+    expect(edit(deployment({ hostnameOverride: 'db' }))).toContain(
+      'drops spec.template.spec.hostnameOverride, because its feature gate is off',
+    );
+  });
+
+  it('accepts null in place of an ignored field', () => {
+    warningsOf('POST', deployments, 'json', deployment({}, { image: 'nginx' }));
+    const term = {
+      topologyKey: 'zone',
+      labelSelector: {},
+      namespaceSelector: { matchLabels: null },
+    };
+    const affinity = { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } };
+    const securityContext = { capabilities: { add: null, drop: null } };
+    const container = { image: 'nginx', securityContext, volumeMounts: null };
+    expect(edit(deployment({ os: null, affinity }, container))).toBe('');
+  });
+
   it('warns once about an unsandboxed command', () => {
     expect(warningsOf('POST', deployments, 'json', deployment())).toBe('');
     const changed = deployment({}, { command: ['date'], workingDir: '/tmp' });
@@ -167,6 +187,77 @@ it.each([
   (hostUsers, procMount, warning) => {
     const object = deployment({ hostUsers }, { securityContext: { procMount } });
     expect(warningsOf('POST', deployments, 'json', object)).toMatch(warning);
+  },
+);
+
+const affinity = (fields: object) => ({ affinity: { podAntiAffinity: fields } });
+const requiring = (matchLabels: object) =>
+  affinity({
+    requiredDuringSchedulingIgnoredDuringExecution: [
+      { topologyKey: 'zone', namespaceSelector: { matchLabels } },
+    ],
+  });
+const preferred = [{ weight: 1, podAffinityTerm: { topologyKey: 'zone', labelSelector: {} } }];
+const spread = { maxSkew: 1, topologyKey: 'zone', labelSelector: {} };
+const localProfile = { type: 'Localhost', localhostProfile: 'audit' };
+const restartPolicyRules = [{ action: 'Restart', exitCodes: { operator: 'In', values: [42] } }];
+
+it.each([
+  [
+    /drops \S+restartPolicy,.*drops \S+restartPolicyRules,/,
+    {},
+    { restartPolicy: 'Never', restartPolicyRules },
+  ],
+  [/drops \S+stopSignal/, {}, { lifecycle: { stopSignal: 'SIGUSR1' } }],
+  [/ignores \S+sizeLimit/, { volumes: [{ name: 'a', emptyDir: { sizeLimit: '1Mi' } }] }, {}],
+  [/ignores \S+ephemeral-storage/, {}, { resources: { limits: { 'ephemeral-storage': '1Gi' } } }],
+  [/ignores \S+seccompProfile/, { securityContext: { seccompProfile: localProfile } }, {}],
+  [/ignores \S+appArmorProfile/, {}, { securityContext: { appArmorProfile: localProfile } }],
+  [
+    /ignores \S+capabilities.add/,
+    {},
+    { securityContext: { capabilities: { add: ['NET_ADMIN'] } } },
+  ],
+  [/ignores \S+\.os"/, { os: { name: 'windows' } }, {}],
+  [
+    /ignores \S+preferred/,
+    affinity({ preferredDuringSchedulingIgnoredDuringExecution: preferred }),
+    {},
+  ],
+  [/ignores \S+namespaceSelector/, requiring({ team: 'shop' }), {}],
+  [
+    /ignores \S+Constraints with ScheduleAnyway/,
+    { topologySpreadConstraints: [{ ...spread, whenUnsatisfiable: 'ScheduleAnyway' }] },
+    {},
+  ],
+  [/without bubblewrap.*shareProcessNamespace/, { shareProcessNamespace: true }, {}],
+])('warns that it %s', (warning, podFields, containerFields) => {
+  const object = deployment(podFields, containerFields);
+  expect(warningsOf('POST', deployments, 'json', object)).toMatch(warning);
+});
+
+it.each([
+  { initContainers: [{ name: 'sidecar', image: 'web', restartPolicy: 'Always' }] },
+  { securityContext: { seccompProfile: { type: 'RuntimeDefault' } } },
+  { os: { name: 'linux' } },
+  requiring({ 'kubernetes.io/metadata.name': 'shop' }),
+])("doesn't warn about %j", (podFields) => {
+  expect(warningsOf('POST', deployments, 'json', deployment(podFields))).not.toContain(
+    'this cluster',
+  );
+});
+
+it.each([
+  ['statefulsets', { maxUnavailable: 2 }, /drops spec.updateStrategy.rollingUpdate.maxUnavailable/],
+  ['daemonsets', { maxUnavailable: 0, maxSurge: 1 }, /ignores \S+maxSurge/],
+  ['daemonsets', { maxUnavailable: 2, maxSurge: '0%' }, /^$/],
+])(
+  'warns about %s with %j unless it rolls them out that way',
+  (resource, rollingUpdate, warning) => {
+    const { metadata, spec } = deployment() as { metadata: object; spec: object };
+    const object = { metadata, spec: { ...spec, updateStrategy: { rollingUpdate } } };
+    const url = deployments.replace('deployments', resource);
+    expect(warningsOf('POST', url, 'json', object)).toMatch(warning);
   },
 );
 

@@ -1,5 +1,6 @@
 import type { Unstructured } from 'course/kit';
 import { supportedVolumeTypes } from '#kubernetes-logic';
+import { findDroppedFields } from '../../apiserver/defaults-and-validation/drop-disabled-fields.ts';
 import { findPodSpec } from '../../objects/find-pod-spec.ts';
 import { builtInProvisioner, provisioners } from '../../objects/provisioners.ts';
 import type { ApiCall } from '../api-call.ts';
@@ -7,6 +8,7 @@ import { getAddonWarnings } from './addon-warnings.ts';
 import { getFsGroupWarnings } from './fs-group-warnings.ts';
 import { findIgnoredFields } from './ignored-fields.ts';
 import { getIngressClassWarnings } from './ingress-class-warnings.ts';
+import { getPermissionWarnings } from './permission-warnings.ts';
 import { getSubstituteWarnings } from './substitute-warnings.ts';
 import { addAdvice, getUnconfinedPodWarnings, unenforcedPolicyWarning } from './unconfined-pods.ts';
 
@@ -45,7 +47,11 @@ export function getUnsupportedWarnings(
       : getSubstituteWarnings(resource.resource, object, before, isLoaded)),
     ...(resource.resource === 'ingresses' ? getIngressClassWarnings(call, object, before) : []),
     ...(ignored.length > 0 ? [`this cluster ignores ${ignored.join(', ')}`] : []),
+    ...findDroppedFields(resource.resource, object, before).map(
+      (path) => `this cluster drops ${path}, because its feature gate is off in Kubernetes 1.34`,
+    ),
     ...getVolumeTypeWarnings(resource.resource, object, before),
+    ...getPermissionWarnings(call, object, before),
     ...(hasUnconfinedPods
       ? addAdvice(getUnconfinedPodWarnings(resource.resource, object, before), isolationAdvice)
       : getFsGroupWarnings(resource.resource, object, before)),
