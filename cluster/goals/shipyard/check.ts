@@ -8,7 +8,7 @@ import { readGoalState, saveGoalState } from '../engine/goal-state.ts';
 import { checkPods, listReadyPods, type PodCheck } from '../engine/workload-pods.ts';
 import { checkPage } from './page.ts';
 import { containsPassword, listImages } from './pod-images.ts';
-import { createProject } from './project.ts';
+import { createLargeLog, createProject } from './project.ts';
 
 const name = 'shipyard';
 const replicas = 2;
@@ -30,6 +30,7 @@ export const laterStages: readonly StageRules[] = [
       const pods = await listReadyPods(cluster, name);
       const digests = pods.flatMap((pod) => listLayers(pod, cluster)).map(({ digest }) => digest);
       await saveGoalState<FirstLayers>(cluster, digests);
+      createLargeLog(cluster.connection.workspace!);
     },
     check: (cluster) => checkApp(cluster, 'Ahoy, version 2', addsSmallLayer),
   },

@@ -28,7 +28,7 @@ export async function checkPage(
   let problem: string | undefined;
   // Only a success is cached, because a server may need a moment to start listening.
   await cacheTrial(cluster, cacheKey, async () => {
-    problem = await checkResponse(cluster, service, text);
+    problem = await checkResponse(cluster, service, destinations[0]!.port, text);
     return problem ? undefined : true;
   });
   return problem;
@@ -37,12 +37,17 @@ export async function checkPage(
 async function checkResponse(
   cluster: GoalCluster,
   service: string,
+  port: number,
   text: string,
 ): Promise<string | undefined> {
   const [pod] = await listReadyPods(cluster, 'customer');
   if (!pod) return t('The Deployment `{name}` has no ready Pods.', { name: 'customer' });
   const { status, body } = await curlFrom(cluster, { pod }, `http://${service}`);
-  if (status === 0) return t('A request to the Service `{service}` gets no response.', { service });
+  if (status === 0)
+    return t(
+      'A request to the Service `{service}` goes to port {port} of a Pod, and gets no response. Does the server listen on that port?',
+      { service, port },
+    );
   if (body.includes(text)) return undefined;
   const quote = body.replace(/\s+/g, ' ').slice(0, maxQuoteLength).trim();
   return t('The Service `{service}` responds with "{quote}" instead of "{text}".', {

@@ -1,7 +1,7 @@
 # Each scenario works on a copy, because setting the goal up never resets the learner's files.
 mkdir -p "$WORKSPACE/shipyard-copy"
 cd "$WORKSPACE/shipyard-copy"
-reset() { rm -f ./*; cp -R ../shipyard/. .; }
+reset() { rm -f ./*; cp -R ../shipyard/. .; rm -f ./*.log; }
 greet() { sed -i "s/greeting = .*/greeting = '$1';/" server.js; }
 load() { node build.js "shipyard:$1"; course cluster load "$PWD/image.tar"; }
 settle() { kubectl rollout status deployment shipyard; }
@@ -20,6 +20,10 @@ expose --target-port=8080
 # then passes
 kubectl exec deployment/customer -- curl -sS shipyard | grep 'version 1'
 greet 'Ahoy, version 2'
+cp ../shipyard/load-test.log .
+ship 2-large
+# then says: would have to download 3.1 MB
+rm -f ./*.log
 ship 2
 # then passes
 test "$(kubectl exec deployment/shipyard -- node -p 'fs.readdirSync("/app")')" = "[ 'server.js' ]"
@@ -37,7 +41,7 @@ kubectl delete deployment,service shipyard
 load latest
 deploy --image=shipyard
 expose
-# then says: gets no response
+# then says: goes to port 80 of a Pod, and gets no response
 kubectl patch service shipyard -p 'spec: {ports: [{port: 80, targetPort: 8080}]}'
 # then says: "Hello, world" instead of "Ahoy, version 1"
 greet 'Ahoy, version 1'

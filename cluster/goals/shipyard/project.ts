@@ -5,8 +5,9 @@ import { courseRoot } from '../../../grader/index.ts';
 
 export const password = 'rusty-anchor-4711';
 
-const gitignore = `# Secrets, images, and whatever you unpack from them.
+const gitignore = `# Secrets, logs, images, and whatever you unpack from them.
 .env
+*.log
 *.tar
 */
 `;
@@ -24,6 +25,13 @@ export function createProject(workspace: string): void {
   for (const [file, text] of Object.entries(files)) {
     if (!existsSync(join(dir, file))) writeFileSync(join(dir, file), text);
   }
+}
+
+/** Leaves a 3 MB file where `COPY . /app` picks it up, as real tools do. */
+export function createLargeLog(workspace: string): void {
+  const dir = join(workspace, 'shipyard');
+  mkdirSync(dir, { recursive: true });
+  writeFileSync(join(dir, 'load-test.log'), 'GET / 200 OK 1ms\n'.repeat(180_000));
 }
 
 function readOriginal(file: string): string {

@@ -15,6 +15,7 @@ reached() {
 start() { course cluster goal "$1" --no-wait >"$log" 2>&1 && kubectl config set-context --current --namespace "$1" >/dev/null; }
 ship() {
   sed -i "s/greeting = .*/greeting = 'Ahoy, version $2';/" server.js
+  rm -f ./*.log
   node build.js "shipyard:$1" && course cluster load "$PWD/image.tar" || return
   if [ "$1" = 1 ]; then
     kubectl create deployment shipyard --replicas=2 --image=shipyard:1
