@@ -1,6 +1,9 @@
 // @module-tag slow
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
+import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { courseRoot } from '../course-root.ts';
 import { formatLinesReport } from '../report/lines.ts';
 import { formatTextReport } from '../report/text.ts';
@@ -51,9 +54,23 @@ it('a released heartbeat that only rereads the Lease after some rejections passe
   ]);
 });
 
+it('a mergeLayers that builds a RegExp from a path passes with advice', async () => {
+  const exercise = catalog.find(({ id }) => id === 'kubelet/image-store')!;
+  const root = createTempDir('advice-');
+  const source = readFileSync(join(exercise.answerKey, 'reference.ts'), 'utf8').replace(
+    /path\.startsWith\(`.*`\)/,
+    "new RegExp('^' + folder.replaceAll('.', '[.]') + '/').test(path)",
+  );
+  writeFileSync(join(root, 'solution.ts'), source);
+  const record = await grader.grade({ exercise, root, file: 'solution.ts', owner: 'author' });
+  expect([record.status, record.points]).toEqual(['passed', 100]);
+  expect(listAdvice(record)).toEqual([expect.stringContaining('a path such as /bin/[')]);
+});
+
 it.each([
   'controllers/garbage-collector',
   'controllers/informer-workqueue',
+  'kubelet/image-store',
   'kubelet/node-registration-heartbeat',
 ])('the reference solution of %s gets no advice', async (id) => {
   const { record } = await gradeFile(id, 'reference.ts');

@@ -1,11 +1,11 @@
-import type { ImageFiles } from 'course/kit';
+import { deepEqual, type ImageFiles } from 'course/kit';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { mergeLayers } from '#exercise/kubelet/image-store';
 import { oneOf } from '#lifelike';
 import { mergeLayers as reference } from '#reference/kubelet/image-store';
-import { callAll, copyBack } from '#suite';
+import { advise, callAll, copyBack } from '#suite';
 
 /**
  * Each layer's space-separated paths, and for each visible path, the 1-based number of the layer it
@@ -94,6 +94,32 @@ function expectToMatchReference(images: readonly ImageFiles[][]): void {
     expect(actual[i], 'Compared: the result of mergeLayers').toEqual(reference(layers));
 }
 
+/** Real images have such names. Each is replaced, hidden or made opaque, beside a lookalike. */
+const specialNames = ['[', 'c++', 'a.b', '(a)', '$a'].map((name) => {
+  const lower = ['bin', 'lib', 'opt', 'usr'].flatMap((folder) =>
+    [name, 'a', 'a-b', 'cc'].map((each) => `/${folder}/${each}${folder === 'usr' ? '' : '/x'}`),
+  );
+  const upper = [`/bin/${name}`, `/lib/.wh.${name}`, `/opt/${name}/.wh..wh..opq`, `/usr/${name}/x`];
+  return { name, layers: buildLayers([lower, upper]) };
+});
+
+function mergesCorrectly(layers: ImageFiles[]): boolean {
+  try {
+    return deepEqual(mergeLayers(layers), reference(layers));
+  } catch {
+    return false;
+  }
+}
+
+/** Released suites accepted an unescaped RegExp, so that passes with advice. */
+function adviseOnSpecialNames(): void {
+  const failed = specialNames.find(({ layers }) => !mergesCorrectly(layers));
+  if (!failed) return;
+  advise(
+    `Your mergeLayers fails on a path such as /bin/${failed.name}, and real images have such names. If you build a RegExp from a path, its special characters change the pattern. Compare strings instead, with === and startsWith.`,
+  );
+}
+
 /**
  * Tests `mergeLayers`, which builds a container's file system from an image's layers, lowest first.
  * A whiteout is a marker file that hides files in lower layers: `.wh.a` hides `a`, and the opaque
@@ -125,6 +151,7 @@ export function testMergingLayers(): void {
     it('merges random layers (rules 10 to 13)', () => {
       const image = fc.array(randomLayer, { minLength: 2, maxLength: 4 }).map(buildLayers);
       fc.assert(fc.property(casesOf(image, 150), expectToMatchReference), { numRuns: 1 });
+      adviseOnSpecialNames();
     });
   });
 }
