@@ -100,7 +100,7 @@ function getStartupWarnings(container: Container, context: SecurityContext): str
   const dropped = listDropped(context, needs).join(', ');
   return [
     directories && `${problem} writes to ${directories}, but ${reason}. Mount an emptyDir there`,
-    dropped && `${problem} needs ${dropped} to stop being root. List that in capabilities.add`,
+    dropped && `${problem} needs ${dropped} to switch from root to its own user. Add what it needs to capabilities.add`,
   ].filter(Boolean);
 }
 
