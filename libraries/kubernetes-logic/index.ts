@@ -55,6 +55,7 @@ export {
   validatePathNoBacksteps,
 } from './kubelet/mounts-and-environment/paths.ts';
 export {
+  keepsCapability,
   rootImageMessage,
   wouldRunAsRoot,
 } from './kubelet/mounts-and-environment/security-context.ts';

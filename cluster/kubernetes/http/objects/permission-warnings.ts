@@ -1,7 +1,7 @@
 // A container here owns all of its files, and a substitute needs no privileges. So a security
 // context that breaks the real image may go unnoticed.
 import type { Container, SecurityContext, Unstructured } from 'course/kit';
-import { imageName, imagePublisher } from '#kubernetes-logic';
+import { imageName, imagePublisher, keepsCapability } from '#kubernetes-logic';
 import { findPodSpec } from '../../objects/find-pod-spec.ts';
 import type { ApiCall } from '../api-call.ts';
 import { listContainers } from './unconfined-pods.ts';
@@ -100,7 +100,8 @@ function getStartupWarnings(container: Container, context: SecurityContext): str
   const dropped = listDropped(context, needs).join(', ');
   return [
     directories && `${problem} writes to ${directories}, but ${reason}. Mount an emptyDir there`,
-    dropped && `${problem} needs ${dropped} to switch from root to its own user. Add what it needs to capabilities.add`,
+    dropped &&
+      `${problem} needs ${dropped} to switch from root to its own user. Add what it needs to capabilities.add`,
   ].filter(Boolean);
 }
 
@@ -133,11 +134,8 @@ function listUnwritable(
 }
 
 function listDropped(context: SecurityContext, { capabilities = [] }: StartupNeeds): string[] {
-  const { runAsUser, runAsNonRoot, privileged, capabilities: { add, drop } = {} } = context;
-  if (runAsUser || runAsNonRoot || privileged) return [];
-  const has = (list: readonly string[] = [], wanted: string) =>
-    list.some((each) => [wanted, 'ALL'].includes(each.toUpperCase()));
-  return capabilities.filter((each) => has(drop, each) && !has(add, each));
+  const isRoot = !context.runAsUser && !context.runAsNonRoot;
+  return capabilities.filter((each) => isRoot && !keepsCapability(context, each));
 }
 
 /** In all of these images, /var/run is a link to /run. */

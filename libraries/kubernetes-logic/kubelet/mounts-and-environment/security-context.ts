@@ -55,6 +55,20 @@ export function resolveSecurityContext(
   return Object.keys(resolved).length > 0 ? resolved : undefined;
 }
 
+/**
+ * Returns whether root keeps a capability that it has by default.
+ * Upstream: containerd internal/cri/opts/spec_linux_opts.go, WithCapabilities.
+ */
+export function keepsCapability(
+  { capabilities, privileged }: SecurityContext,
+  name: string,
+): boolean {
+  const { add = [], drop = [] } = (!privileged && capabilities) || {};
+  const has = (names: readonly string[], wanted: string) =>
+    names.some((each) => each.toUpperCase() === wanted);
+  return !has(drop, name) && (!has(drop, 'ALL') || has(add, name));
+}
+
 function verifyImageUser(pod: Pod, container: Container, imageUser: string): void {
   const [user = ''] = imageUser.split(':');
   if (Number(user) === 0) throw new MissingSource(describeRootImage(pod, container));
