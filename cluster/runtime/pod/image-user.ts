@@ -30,6 +30,21 @@ export function resolveImageUser(
 }
 
 /**
+ * Warns if `runAsUser` isn't the user that the image names. The apiserver does that for root and
+ * for numbers, but only the image's files know which ID a name stands for.
+ */
+export function explainOtherUser(
+  root: string,
+  imageUser: string,
+  { runAsUser }: SecurityContext,
+): string | undefined {
+  const name = imageUser.split(':')[0] || 'root';
+  const [accountName, , uid] = (runAsUser && findRow(root, '/etc/passwd', name)) || [];
+  if (accountName !== name || [0, runAsUser].includes(Number(uid))) return undefined;
+  return `Running as uid ${runAsUser}, but the image's user is "${name}" (uid ${uid}). This cluster doesn't enforce file owners, so on a real one the container may fail with "permission denied"`;
+}
+
+/**
  * The database images start as root, and their script then runs itself again as the server's user.
  * A process here can't change its user. Such scripts also support being started as that user, so
  * look for its name in the command and in any script that the command mentions.

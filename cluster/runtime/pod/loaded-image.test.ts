@@ -102,6 +102,21 @@ describe('the user', () => {
     expect([user, fakedCapabilities.length > 0]).toEqual([{ uid, gid }, uid === 0]);
   });
 
+  it.each([
+    ['postgres', 1000, true],
+    ['postgres', 999, false],
+    ['postgres', 0, false],
+    ['999', 1000, false],
+    ['root', 1000, false],
+    ['', 1000, false],
+  ])('for USER %j with runAsUser %d gets a notice: %s', (User, runAsUser, hasNotice) => {
+    const { notice = '' } = plan({ User }, { securityContext: { runAsUser } });
+    expect(notice.includes(`uid 1000, but the image's user is "postgres" (uid 999)`)).toBe(
+      hasNotice,
+    );
+    expect(notice !== '').toBe(hasNotice);
+  });
+
   it('must be one that the image knows', () => {
     expect(() => plan({ User: 'ada' })).toThrow('the image has no user "ada"');
     expect(() => plan({ User: 'root:wheel' })).toThrow('the image has no group "wheel"');

@@ -2,18 +2,19 @@
 // Upstream: containerd internal/cri/opts/spec_opts.go, WithProcessArgs.
 import { constants } from 'node:os';
 import { join } from 'node:path';
-import type { SecurityContext } from 'course/kit';
+import { keepsCapability } from '#kubernetes-logic';
 import type { ClusterImages, RootLease } from '../image-store/cluster-images.ts';
 import type { ImageConfig } from '../image-store/image-config.ts';
 import type { LoadedImage } from '../image-store/image-store.ts';
 import { expandVariables } from '../images/expand-variables.ts';
 import type { FakedCapability } from '../shim/messages.ts';
 import type { ContainerImage, ContainerPlan, ImageContext } from './container-image.ts';
-import { guessUser, resolveImageUser } from './image-user.ts';
+import { explainOtherUser, guessUser, resolveImageUser } from './image-user.ts';
 import { awaitListeningPorts } from './listening-ports.ts';
 import type { PodProcess } from './pod-process.ts';
 
 const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+const fakeable: readonly FakedCapability[] = ['CHOWN', 'SETGID', 'SETUID'];
 /** The first and the last real-time signal, as container runtimes number them. */
 const realTimeSignals = { RTMIN: 34, RTMAX: 64 };
 
@@ -68,7 +69,9 @@ export function planContainer(
   };
   const folder = join('/', container.workingDir || config.WorkingDir);
   const user = resolveImageUser(rootPath, config.User, securityContext);
-  const fakedCapabilities = user.uid === 0 ? listKeptCapabilities(securityContext) : [];
+  const fakedCapabilities = fakeable.filter(
+    (name) => user.uid === 0 && keepsCapability(securityContext, name),
+  );
   // Without these capabilities, the switch should fail, as it does in a real container.
   const canSwitch = fakedCapabilities.includes('SETUID') && fakedCapabilities.includes('SETGID');
   const guess = (command: readonly string[]) =>
@@ -86,21 +89,8 @@ export function planContainer(
     },
     files: [{ path: '/etc/hostname', text: `${hostname}\n` }],
     stopSignal: parseSignal(config.StopSignal),
-    notice: guess(argv)?.notice,
+    notice: guess(argv)?.notice ?? explainOtherUser(rootPath, config.User, securityContext),
   };
-}
-
-/**
- * Root has these three by default. Upstream: containerd internal/cri/opts/spec_linux_opts.go,
- * WithCapabilities.
- */
-function listKeptCapabilities({ capabilities, privileged }: SecurityContext): FakedCapability[] {
-  const has = (names: readonly string[] | undefined, name: string) =>
-    names?.some((each) => each.toUpperCase() === name);
-  const { add, drop } = (!privileged && capabilities) || {};
-  return (['CHOWN', 'SETGID', 'SETUID'] as const).filter(
-    (name) => !has(drop, name) && (!has(drop, 'ALL') || has(add, name)),
-  );
 }
 
 function parseEnv(entries: readonly string[]): Record<string, string> {
