@@ -32,6 +32,13 @@ describeBothModes((isolated) => {
     expect((await host.log(uid)).split('\n').toSorted()).toEqual(['', 'one', 'two']);
   });
 
+  it('rejects a request for the previous log of a first run', async () => {
+    host = new TestMachine({ isolated });
+    const uid = host.run({ image: 'fluentd' });
+    await expect.poll(() => host.log(uid)).not.toBe('');
+    await expect(host.log(uid, { previous: true })).rejects.toMatchObject({ code: 400 });
+  });
+
   it('sends SIGTERM to stop a container, and kills it after the grace period', async () => {
     host = new TestMachine({ isolated });
     const stop = (uid: string, gracePeriodSeconds: number) =>

@@ -51,11 +51,13 @@ export const fileBehaviors: readonly Behavior[] = [
     title: "the host's details in /proc are masked",
     main: { command: ['stat', '-c', '%F', '/proc/timer_list'] },
     expected: 'character special file [0]',
+    difference: { answer: 'regular empty file [0]', limit: 'nothing in `/proc` is masked' },
   },
   {
     title: '/sys describes the CPUs',
     main: { command: sh(attempt('cat /sys/devices/system/cpu/online >/dev/null')) },
     expected: 'allowed [0]',
+    difference: { answer: 'denied [0]', limit: '`/sys` is empty' },
   },
   {
     title: '/etc/hosts is writable',
