@@ -74,7 +74,9 @@ export function describeLoad({
     name: images[0]!.names[0]!,
   });
   const notes = overridden.map((name) =>
-    t('It takes the place of the supplied {name}, except in goals and checks.', { name }),
+    t('{name} hides every tag of the supplied image with that name, except in goals and checks.', {
+      name,
+    }),
   );
   return `${descriptions.join('')}${[advice, ...notes].join('\n')}\n`;
 }
