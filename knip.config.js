@@ -47,6 +47,7 @@ export default {
   ignoreDependencies: ['@commander-js/extra-typings', 'buffer', 'events', 'path-browserify'],
   ignoreBinaries: [
     'bwrap',
+    'flock',
     'mount',
     'nft',
     'umount',

@@ -14,7 +14,7 @@ function watch(entrypoint: string) {
   for (const [name, script] of Object.entries({ ...switchers, entrypoint }))
     writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   const env = { PATH: `${folder}:${process.env.PATH}` };
-  const child = spawn('entrypoint', ['0'], { env, detached: true, stdio: 'ignore' });
+  const child = spawn(join(folder, 'entrypoint'), ['0'], { env, detached: true, stdio: 'ignore' });
   const onLoop = vi.fn();
   const stop = watchEntrypoint(child.pid!, onLoop);
   onTestFinished(() => {
