@@ -43,11 +43,9 @@ export async function down(options: DownOptions): Promise<ExitCode> {
 
 function warnAboutKilled(stopped: StoppedCluster | undefined): void {
   if (!stopped?.killed.length) return;
-  const heading = t(
-    "These containers were killed, because they didn't exit within ten seconds of their stop signal:",
-  );
+  const heading = t('These containers were killed, ten seconds after their stop signal:');
   const advice = t(
-    'They may have lost unsaved data. To exit in time, a program has to handle that signal, usually SIGTERM.',
+    'They may have lost unsaved data.\nTo exit in time, a program has to handle that signal, usually SIGTERM.',
   );
   const names = stopped.killed.map((name) => `  ${name}\n`).join('');
   printText(`${heading}\n${names}${advice}\n`, process.stderr);
