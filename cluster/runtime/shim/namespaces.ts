@@ -64,6 +64,10 @@ export class Namespaces {
 
   #startPause(): Promise<Init> {
     this.#pause ??= startPause(this.#system);
+    // On a busy host, the next attempt may succeed.
+    this.#pause.catch(() => {
+      this.#pause = undefined;
+    });
     return this.#pause;
   }
 
@@ -71,6 +75,7 @@ export class Namespaces {
     const key = [owner, user.uid, user.gid].join();
     const path = this.#userNamespaces.get(key) ?? createUserNamespace(this.#system, user);
     this.#userNamespaces.set(key, path);
+    path.catch(() => this.#userNamespaces.delete(key));
     return path;
   }
 }
@@ -93,7 +98,7 @@ async function startPause(system: SystemFolders): Promise<Init> {
   const { stdio } = spawn('bwrap', args, {
     stdio: ['pipe', 'ignore', 'ignore', 'pipe'],
     env: { PATH: process.env.PATH },
-  });
+  }).on('error', () => {});
   return { pid: await readChildPid(stdio[3] as Readable) };
 }
 

@@ -43,6 +43,17 @@ export const stopBehaviors: readonly Behavior[] = [
     expected: 'stopping [3]',
   },
   {
+    title: 'a container with tty can handle SIGTERM',
+    main: { ...handle('TERM', 'echo stopping; exit 3'), tty: true, stdin: true },
+    expected: 'stopping [3]',
+  },
+  {
+    title: 'with shareProcessNamespace, a container with tty can handle SIGTERM',
+    main: { ...handle('TERM', 'echo stopping; exit 3'), tty: true, stdin: true },
+    pod: { shareProcessNamespace: true },
+    expected: 'stopping [3]',
+  },
+  {
     title: 'PID 1 ignores SIGTERM without a handler, and is killed',
     main: sleep,
     pod: { terminationGracePeriodSeconds: 1 },
