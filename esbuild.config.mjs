@@ -28,8 +28,8 @@ const yogaWithoutFetch = {
 const inkWithoutDev = {
   name: 'ink without DEV',
   setup: ({ onLoad }) =>
-    onLoad({ filter: /ink[\\/]build[\\/]utils\.js$/ }, () => ({
-      contents: 'export const isDev = () => false;',
+    onLoad({ filter: /ink[\\/]build[\\/](ink|reconciler)\.js$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replaceAll("process.env['DEV']", 'undefined'),
     })),
 };
 
@@ -80,7 +80,7 @@ const sharedOptions = {
   bundle: true,
   metafile: true,
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   logLevel: 'warning',
   legalComments: 'none',
   minifySyntax: true,

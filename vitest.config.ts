@@ -42,8 +42,8 @@ const alwaysExcluded = ['**/node_modules/**', '**/answer-keys/**/suite.test.ts',
  */
 const skipCacheForDynamicImports: Plugin = {
   name: 'skip-cache-for-dynamic-imports',
-  configureVitest({ experimental_defineCacheKeyGenerator }) {
-    experimental_defineCacheKeyGenerator(({ sourceCode }) =>
+  configureVitest({ defineCacheKeyGenerator }) {
+    defineCacheKeyGenerator(({ sourceCode }) =>
       /import\(\s*`/.test(sourceCode) ? false : undefined,
     );
   },
@@ -107,7 +107,7 @@ const courseConfig = defineConfig({
     },
     setupFiles: ['test/support/load-tls-first.ts', 'test/support/own-data-directory.ts'],
     sequence: { sequencer: Sequencer },
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
     tags: [
       { name: 'slow', description: 'Files that take too long for npm test: npm run test:e2e' },
       { name: 'nightly', description: 'Extra cases of slow tests: npm run test:all' },

@@ -74,7 +74,7 @@ async function bundleHello(folder: string): Promise<string> {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     jsx: 'automatic',
     minifySyntax: true,
     minifyWhitespace: true,

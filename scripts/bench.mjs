@@ -21,7 +21,7 @@ await build({
   bundle: true,
   platform: 'node',
   format: 'esm',
-  target: 'node20',
+  target: 'node26',
   packages: 'external',
   alias: { 'course/kit': './libraries/kit/index.ts' },
   logLevel: 'warning',

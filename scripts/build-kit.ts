@@ -19,7 +19,7 @@ export async function buildKit(): Promise<void> {
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     charset: 'utf8',
     banner: {
       js: `// course/kit ${courseVersion}

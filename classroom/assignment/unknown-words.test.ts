@@ -1,5 +1,5 @@
 // Every way that a time enters a class must notice a word that it doesn't know.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { parseContent } from '../discovery/unparsed-value.ts';

@@ -1,6 +1,6 @@
 // A class of three in which every field that people control has arbitrary text. The first student
 // is late and has manual points, the second has a failed test, and the third has a broken file.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { ResultRecord } from '../../grader/index.ts';
 import {
   createFakeRecord,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { splitCases } from '../../test/support/nightly.ts';
 import { listSeeds } from '../../test/support/seeds.ts';
 

@@ -1,5 +1,5 @@
 import { ApiError, apiResources } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type ApiRequest, NoConsentError, RequestFilter } from './request-filter.ts';
 import { callsForPod, patchEventCall } from './testing/scheduler-calls.ts';

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { EtcdError, NotImplemented } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Opaque } from './decode.ts';
 import type { Side } from './side.ts';

@@ -48,7 +48,7 @@ export async function bundleSource(
       metafile: true,
       format: 'cjs',
       platform: 'node',
-      target: 'node20',
+      target: 'node26',
       legalComments: 'none',
       minifyWhitespace: minify,
       logLevel: 'silent',

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 // Realistic names and numbers for property tests, imported by suites as `#lifelike`. The simplest
 // values come first, because failing cases shrink toward them.

@@ -1,6 +1,6 @@
 // The module that suites import as `#cases`. It's bundled into the suite, so that only suites with
 // random input load fast-check.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /**
  * Generates many random cases as one property input, so that they reach the sandbox in one round

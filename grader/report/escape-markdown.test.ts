@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { marked } from 'marked';
 import { expect, it } from 'vitest';
 import { escapeMarkdown, formatBlockQuote } from './escape-markdown.ts';

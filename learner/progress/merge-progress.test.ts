@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { answerCheckpoint } from '../outline/checkpoints.ts';
 import { recordGrading, revealHint, skipCheckpoint } from './exercise-progress.ts';

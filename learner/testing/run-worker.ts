@@ -40,7 +40,7 @@ export function prepareWorker(): void {
       bundle: true,
       platform: 'node',
       format: 'cjs',
-      target: 'node20',
+      target: 'node26',
       define: { 'import.meta.url': JSON.stringify(pathToFileURL(bundle).href) },
       // Reachable through the layers' indexes, but unused here and impossible to bundle.
       external: ['@stryker-mutator/instrumenter', '@dodona/dolos-lib', 'libsql', 'esbuild'],

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { ClientBase } from 'pg';
-import PgBoss from 'pg-boss';
+import { PgBoss } from 'pg-boss';
 import { courseVersion } from '../../../grader/index.ts';
 import { ClassInputError } from '../../common/class-input-error.ts';
 import { ClassData } from '../class-data.ts';

@@ -1,5 +1,5 @@
 import { type Answer, decode, encode, type Packet } from 'dns-packet';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { answerPacket, type ResolveName } from './answer-packet.ts';
 

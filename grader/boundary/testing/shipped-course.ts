@@ -144,7 +144,7 @@ export class ShippedCourse {
       bundle: true,
       platform: 'node',
       format: 'esm',
-      target: 'node20',
+      target: 'node26',
       external: ['esbuild'],
       alias: { 'course/kit': join(courseRoot, 'libraries/kit/index.ts') },
       logLevel: 'silent',

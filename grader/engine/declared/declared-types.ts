@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import type * as ts from 'typescript/unstable/sync';
+import { join } from 'node:path';
+import type * as ts from 'typescript/sync';
 import { type Exercise, publicFiles } from '../../../exercises/index.ts';
 import type { DeclaredExports } from '../../boundary/declared/declared-type.ts';
 import { readBuilt, writeBuilt } from '../../bundle/built-file.ts';
@@ -37,25 +37,15 @@ export function buildDeclaredTypes(exercises: readonly ExerciseDir[]): void {
 }
 
 function readStubs(stubs: readonly string[]): TypesByStubHash {
-  const compiler = requirePackage('typescript/unstable/sync') as typeof ts;
-  // A virtual file that doesn't exist on disk.
-  const config = join(courseRoot, 'tsconfig.stubs.json');
-  // Compare with `relative`, because the compiler uses `/` in paths even on Windows.
-  const isConfig = (path: string) => relative(path, config) === '';
-  const fs = {
-    fileExists: (path: string) => isConfig(path) || undefined,
-    readFile: (path: string) =>
-      isConfig(path) ? JSON.stringify(createTsconfig(stubs)) : undefined,
-  };
-  const api = new compiler.API({ cwd: courseRoot, fs });
-  try {
-    const project = api.updateSnapshot({ openProjects: [config] }).getProject(config)!;
-    return Object.fromEntries(
-      stubs.map((stub) => [hashStub(stub), readExports(compiler, project, stub)]),
-    );
-  } finally {
-    api.close();
-  }
+  const compiler = requirePackage('typescript/sync') as typeof ts;
+  using api = new compiler.API({ cwd: courseRoot });
+  const config = api.parseJsonConfigFileContent(createTsconfig(stubs), {
+    configDirectory: courseRoot,
+  });
+  const project = api.createProgram(config.fileNames, config.options).getProject();
+  return Object.fromEntries(
+    stubs.map((stub) => [hashStub(stub), readExports(compiler, project, stub)]),
+  );
 }
 
 function readExports(

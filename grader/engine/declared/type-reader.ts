@@ -1,4 +1,4 @@
-import type * as ts from 'typescript/unstable/sync';
+import type * as ts from 'typescript/sync';
 import {
   type CollectionType,
   type DeclaredExports,

@@ -94,7 +94,7 @@ async function transform(
     return await stripTypes(source, {
       loader: 'ts',
       format: 'cjs',
-      target: 'node20',
+      target: 'node26',
       sourcefile: file,
       tsconfigRaw: '{}',
       // The output is CommonJS, but it must behave like the ES module that the learner wrote. With

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { base32 } from './base32.ts';
 import { base64, base64url, fromBase64, fromBase64url, utf8 } from './base64.ts';

@@ -1,5 +1,5 @@
 import { EtcdError, fromKey, type MultiVersionStore, type RangeOptions } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { RegionStore } from '../regions/region-store.ts';
 import type { Snapshot } from '../saved/snapshot.ts';

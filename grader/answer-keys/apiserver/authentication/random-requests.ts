@@ -1,5 +1,5 @@
 import type { Credentials } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ann, forged, plain, server } from './certificates.ts';
 import { bootstrapToken, claims, webUser } from './fixtures.ts';
 import { signToken } from './tokens.ts';

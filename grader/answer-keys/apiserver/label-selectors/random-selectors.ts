@@ -1,7 +1,7 @@
 // fast-check generators for label selectors. A selector string is assembled from the tokens of
 // random requirements (terms such as `app=web`), so the expected parse result is known.
 import type { LabelSelector, SelectorOperator, SelectorRequirement } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const key = fc.constantFrom(
   'app',

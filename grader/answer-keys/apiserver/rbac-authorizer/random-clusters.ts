@@ -1,5 +1,5 @@
 import type { PolicyRule, RequestAttributes, RequestInfo, User } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   attributesFor,
   clusterRole,

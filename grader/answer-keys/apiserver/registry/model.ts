@@ -1,7 +1,7 @@
 // Supports model-based tests of the registry. Random requests run against both the learner's code
 // and RegistryModel, and the outcomes are compared as strings.
 import type { Unstructured } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Registry } from '#exercise/apiserver/registry';
 import type { BatchOutcome, BatchStep } from '#suite';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Claim, claim, type Volume, volume } from './objects.ts';
 import type { Search } from './search.ts';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { hoursAgo, secondsAgo } from './objects.ts';
 
 /** A generated Pod, reduced to the fields that affect the deletion order (rule 11). */

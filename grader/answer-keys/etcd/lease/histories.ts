@@ -3,7 +3,7 @@
 // `[method, ...args]`, such as `['grant', id, ttlSeconds, nowMs]` or
 // `['promote', nowMs, extendMs]`. Repeating a value in a list of choices makes it more likely.
 import type { DeleteRangeOptions, PutOptions } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Change, LessorCall, StoreCall } from './calls.ts';
 
 export const keys = ['a', 'ab', 'c', 'é'];

@@ -1,6 +1,6 @@
 // fast-check generators for histories, which are random sequences of store calls.
 import { fromKey } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { edgeNumbers, oneOf, withGaps } from '#lifelike';
 import { StoreModel } from './model.ts';
 import type { Operation } from './operations.ts';

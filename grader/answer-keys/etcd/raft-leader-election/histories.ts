@@ -1,5 +1,5 @@
 import type { LogEnd, Message } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { FollowerModel } from './model.ts';
 import { checkScripts, type ScriptResult } from './node-scripts.ts';

@@ -2,7 +2,7 @@
 // a watcher collects its pending events. One that skips a drain falls behind, and a compaction may
 // then cancel it.
 import { compareBytes, fromKey, type WatchOptions } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A change to one key, or the deletion of a range. */
 export type Change =

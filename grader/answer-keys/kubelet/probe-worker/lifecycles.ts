@@ -1,5 +1,5 @@
 import { formatTime } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { oneOf } from '#lifelike';
 import type { TickInput, WorkerConfig } from './model.ts';
 import { podWith, start, terminated, withOtherContainers } from './pods.ts';

@@ -1,5 +1,5 @@
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { casesOf } from '#cases';
 import type { Connection, Direction, End, Verdict } from '#exercise/proxy/network-policy';
 import * as objects from './objects.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Claim } from '#exercise/scheduler/device-allocation';
 import type { Case } from './check-allocate.ts';
 import {

@@ -5,7 +5,7 @@ import type {
   NodeSelectorTerm,
   PreferredSchedulingTerm,
 } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { namesLike } from '#lifelike';
 
 const key = fc.constantFrom('zone', 'zone2', 'constructor');

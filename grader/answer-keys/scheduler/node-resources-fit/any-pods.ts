@@ -2,7 +2,7 @@
 // hold plain numbers. `createPod` and `createNodeInfo` turn them into API objects for the learner's
 // code, while `peakRequest` and `expectedScore` compute the expected results from the numbers.
 import type { Container, NodeInfo, Pod } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { casesOf } from '#cases';
 import { namesLike, namespaces, oneOf, withGaps } from '#lifelike';
 import { container, mi, type ResourceList, sidecar, withUniqueNames } from './objects.ts';

@@ -3,7 +3,7 @@
 // that it doesn't, and `app=a|b` that it has either value. Repeating a value in a list of choices
 // makes it more likely.
 import type { NodeInfo, Pod, PodAffinityTerm, TopologySpreadConstraint } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { casesOf } from '#cases';
 import type { filterPodAffinity, Snapshot } from '#exercise/scheduler/pod-affinity-and-spread';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { casesOf } from '#cases';
 import type { Candidate } from '#exercise/scheduler/preemption';
 import { oneOf } from '#lifelike';

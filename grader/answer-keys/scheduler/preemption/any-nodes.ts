@@ -1,5 +1,5 @@
 import type { Pod, PodDisruptionBudget } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Candidate, Fits } from '#exercise/scheduler/preemption';
 import { oneOf } from '#lifelike';
 import { startedPod } from './objects.ts';

@@ -1,5 +1,5 @@
 import type { SchedulerPlugin } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { namesLike, namespaces, oneOf } from '#lifelike';
 import type { SchedulerHarness } from './harness.ts';
 import { fits, pod, rejected } from './objects.ts';

@@ -1,5 +1,5 @@
 import type { Node, Taint, Toleration } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { casesOf } from '#cases';
 import { namesLike } from '#lifelike';
 

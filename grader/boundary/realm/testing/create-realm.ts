@@ -11,7 +11,7 @@ const built = buildSync({
   write: false,
   format: 'iife',
   globalName: 'inside',
-  target: 'node20',
+  target: 'node26',
 });
 const globalsScript = new Script(
   `'use strict'; (() => { ${built.outputFiles[0]!.text}; return inside.installGlobals; })()`,

@@ -15,3 +15,8 @@ export function printDiffOrStringify(received: unknown, expected: unknown): stri
 export function processError<Thrown>(error: Thrown): Thrown {
   return error;
 }
+
+/** This only tidies a diff. */
+export function replaceAsymmetricMatcher(actual: unknown, expected: unknown): object {
+  return { replacedActual: actual, replacedExpected: expected };
+}

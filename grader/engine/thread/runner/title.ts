@@ -1,4 +1,4 @@
-import { format, objDisplay } from '@vitest/utils/display';
+import { format, inspect } from '@vitest/utils/display';
 
 /** A string, or a function or class whose name is used as the title. */
 export type Title = string | { readonly name: string };
@@ -23,7 +23,7 @@ export function formatTitle(template: string, items: readonly unknown[], index: 
     .replace(/%[sdjifoOc%]|\$([$\w.]+)/g, (placeholder: string, path?: string) => {
       if (path !== undefined) return formatVariable(path, items) ?? placeholder;
       const minus = placeholder === '%f' && Object.is(items[floats++], -0) ? '-' : '';
-      return minus + format(placeholder, items[next++]);
+      return minus + format([placeholder, items[next++]]);
     });
 }
 
@@ -37,7 +37,7 @@ function formatVariable(path: string, items: readonly unknown[]): string | undef
   const isIndex = /^\d+$/.test(path);
   if (!isObject && !isIndex) return undefined;
   const property = isObject ? getByPath(first, path) : undefined;
-  return objDisplay(property === undefined && isIndex ? items[Number(path)] : property);
+  return inspect(property === undefined && isIndex ? items[Number(path)] : property);
 }
 
 function getByPath(object: object, path: string): unknown {

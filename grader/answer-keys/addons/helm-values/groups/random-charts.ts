@@ -1,5 +1,5 @@
 import type { Chart, JsonObject, ReleaseObject } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { chartValues, planUpgrade } from '#exercise/addons/helm-values';

@@ -1,5 +1,5 @@
 import type { Ingress, IngressClass, Service } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { it } from 'vitest';
 import { casesOf } from '#cases';
 import { route, type Target } from '#exercise/addons/ingress-router';

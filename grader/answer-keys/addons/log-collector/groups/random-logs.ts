@@ -1,7 +1,7 @@
 // Property tests that compare the learner's log collector with the reference solution. `casesOf`
 // packs many cases into one input, so a single run is enough. Rule numbers refer to the exercise's
 // brief.md.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import {

@@ -1,5 +1,5 @@
 import type { AdmissionPlugin } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { it } from 'vitest';
 import { changeObject } from '#exercise/apiserver/admission';
 import { oneOf } from '#lifelike';

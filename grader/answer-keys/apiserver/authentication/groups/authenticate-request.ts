@@ -1,5 +1,5 @@
 import { formatTime, type User } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { authenticateRequest } from '#exercise/apiserver/authentication';

@@ -1,5 +1,5 @@
 import { type FieldError, InvalidSelectorError, type LabelSelector } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { fromLabelSelector, matchesSelector } from '#exercise/apiserver/label-selectors';

@@ -1,5 +1,5 @@
 import { type FieldError, InvalidSelectorError, SelectorSyntaxError } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyInvalidSelector, anySelector } from '../random-selectors.ts';
 import { formatSelector, fromLabelSelector, parseSelector } from '../reference.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatCluster, formatRules } from '../format-objects.ts';
 import * as model from '../model.ts';

@@ -1,5 +1,5 @@
 import type { Stored, Unstructured, WatchEvent } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { attachCalls, batchAll } from '#suite';
 import { pods, TestEtcd } from '../fixtures.ts';

@@ -1,5 +1,5 @@
 import type { Pod, Stored } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { it } from 'vitest';
 import { casesOf } from '#cases';
 import { type DaemonNode, type PodPlan, planPods } from '#exercise/controllers/daemonset';

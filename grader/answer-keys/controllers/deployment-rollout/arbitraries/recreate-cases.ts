@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { namesLike, namespaces, oneOf } from '#lifelike';
 import { createDeployment, createReplicaSet, createTemplate } from '../objects.ts';

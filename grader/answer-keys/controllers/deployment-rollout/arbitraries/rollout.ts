@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { newReplicaSetSize, oldReplicaSetSizes } from '#exercise/controllers/deployment-rollout';
 import { callEach } from '../call-each.ts';
 import { createDeployment, createReplicaSet } from '../objects.ts';

@@ -1,5 +1,5 @@
 import type { Deployment, ReplicaSet } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { casesOf } from '#cases';
 import { createDeployment, createReplicaSet } from '../objects.ts';
 import { type ModelReplicaSet, type RollingUpdate, totalSize } from './model.ts';

@@ -1,5 +1,5 @@
 import { type ReplicaSet, replicaSetName } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { oldReplicaSetSizes } from '#exercise/controllers/deployment-rollout';
 import { copyBack } from '#suite';

@@ -1,5 +1,5 @@
 import { type ReplicaSet, sizeOf, sumOf } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { newReplicaSetSize } from '#exercise/controllers/deployment-rollout';
 import { fencePosts } from '#reference/controllers/deployment-rollout';

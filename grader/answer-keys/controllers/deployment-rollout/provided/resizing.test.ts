@@ -1,5 +1,5 @@
 import type { ReplicaSet } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anySnapshot, describeSnapshot, replicaSetsOf } from '../arbitraries/snapshots.ts';
 import {

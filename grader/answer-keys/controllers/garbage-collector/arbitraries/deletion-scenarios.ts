@@ -1,5 +1,5 @@
 import type { ClusterObjectsParts, Controller } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { World } from '../world.ts';
 
 type ControllerClass = new (parts: ClusterObjectsParts) => Controller;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import type { RateLimitingQueue } from '#exercise/controllers/informer-workqueue';

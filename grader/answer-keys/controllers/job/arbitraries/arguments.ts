@@ -1,5 +1,5 @@
 import type { Pod, Stored } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { JobProgress, JobSettings, PodCounts, PodEnd } from '#exercise/controllers/job';
 import { edgeNumbers, oneOf, withGaps } from '#lifelike';
 import { counts, pod, startMs } from '../objects.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { casesOf } from '#cases';
 import { attachCalls, callAll } from '#suite';

@@ -2,7 +2,7 @@
 // with both the learner's controller and the reference solution, and compares the results.
 // Repeating a value in a list of choices makes it more likely.
 import type { OwnerReference, Pod, ReplicaSet } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { casesOf } from '#cases';
 import { oneOf } from '#lifelike';
 import { describeInitialState, type InitialState } from '../describe.ts';

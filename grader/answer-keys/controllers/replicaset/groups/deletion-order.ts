@@ -1,5 +1,5 @@
 import type { Pod } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { podsToDelete } from '#exercise/controllers/replicaset';

@@ -1,5 +1,5 @@
 import type { Pod, StatefulSet, Stored } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { planPods } from '#exercise/controllers/statefulset';

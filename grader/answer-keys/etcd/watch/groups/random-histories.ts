@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { it } from 'vitest';
 import { WatchHub } from '#exercise/etcd/watch';
 import { histories } from '../histories.ts';

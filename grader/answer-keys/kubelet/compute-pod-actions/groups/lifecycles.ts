@@ -1,5 +1,5 @@
 import type { Container, Pod } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { computePodActions } from '#exercise/kubelet/compute-pod-actions';
 import { attachCalls, attachTrace } from '#suite';

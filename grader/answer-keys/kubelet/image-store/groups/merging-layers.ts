@@ -1,5 +1,5 @@
 import { deepEqual, type ImageFiles } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { mergeLayers } from '#exercise/kubelet/image-store';

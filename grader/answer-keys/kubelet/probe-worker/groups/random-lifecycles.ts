@@ -1,5 +1,5 @@
 import type { ProbeType } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ProbeWorker } from '#exercise/kubelet/probe-worker';
 import { attachCalls, batchAll } from '#suite';

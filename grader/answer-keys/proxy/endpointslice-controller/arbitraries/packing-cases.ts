@@ -1,5 +1,5 @@
 import type { EndpointSlice, Stored } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Changes } from '#exercise/proxy/endpointslice-controller';
 import { endpoints, formatEndpoints, formatSlicePods, minimalSlice, slice } from '../objects.ts';
 

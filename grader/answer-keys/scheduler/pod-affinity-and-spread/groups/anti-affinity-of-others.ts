@@ -1,5 +1,5 @@
 import type { PodAffinityTerm } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { it } from 'vitest';
 import { filterPodAffinity } from '#exercise/scheduler/pod-affinity-and-spread';
 import { modelAffinity } from '../model.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { it } from 'vitest';
 import { filterTopologySpread } from '#exercise/scheduler/pod-affinity-and-spread';
 import { modelSpread } from '../model.ts';

@@ -1,5 +1,5 @@
 import type { Pod } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { pickNode } from '#exercise/scheduler/preemption';
 import { attachCalls, batch, copyBack } from '#suite';

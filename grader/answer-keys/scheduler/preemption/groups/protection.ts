@@ -1,5 +1,5 @@
 import { keyOf, type Pod, type PodDisruptionBudget } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { findProtected } from '#exercise/scheduler/preemption';

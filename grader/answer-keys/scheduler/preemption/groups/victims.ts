@@ -1,5 +1,5 @@
 import { deepEqual, type Pod } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { casesOf } from '#cases';
 import { type Candidate, type Fits, selectVictims } from '#exercise/scheduler/preemption';

@@ -1,5 +1,5 @@
 import { ApiError } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Scheduler as Reference } from '#reference/scheduler/scheduling-cycle';
 import { SchedulerHarness } from '../harness.ts';

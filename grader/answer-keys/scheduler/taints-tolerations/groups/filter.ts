@@ -1,5 +1,5 @@
 import type { Status } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { filterTaints } from '#exercise/scheduler/taints-tolerations';
 import { batch, callAll, copyBack } from '#suite';

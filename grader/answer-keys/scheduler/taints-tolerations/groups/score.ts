@@ -1,5 +1,5 @@
 import type { Node, Pod } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { scoreTaints } from '#exercise/scheduler/taints-tolerations';
 import { attachCalls, batch, copyBack } from '#suite';
