@@ -112,13 +112,7 @@ const programOptions = {
   splitting: true,
   outdir: 'dist',
   chunkNames: 'chunks/[name]-[hash]',
-  external: [
-    'esbuild',
-    'libsql',
-    '@dodona/dolos-lib',
-    'typescript',
-    '@stryker-mutator/instrumenter',
-  ],
+  external: ['esbuild', '@dodona/dolos-lib', 'typescript', '@stryker-mutator/instrumenter'],
   jsx: 'automatic',
   // Bundled CommonJS dependencies need `require` for Node's built-in modules, and `__filename`.
   banner: {

@@ -105,7 +105,7 @@ const courseConfig = defineConfig({
       LC_MESSAGES: '',
       COURSE_LANGUAGE: '',
     },
-    setupFiles: ['test/support/load-tls-first.ts', 'test/support/own-data-directory.ts'],
+    setupFiles: ['test/support/own-data-directory.ts'],
     sequence: { sequencer: Sequencer },
     fsModuleCache: true,
     tags: [

@@ -1,5 +1,5 @@
 # The programs that the course needs. The course itself is your clone, which is mounted at run time.
-FROM docker.io/library/node:24-bookworm-slim
+FROM docker.io/library/node:26-bookworm-slim
 RUN apt-get update -qq \
  && apt-get install -y -qq --no-install-recommends bubblewrap nftables iproute2 procps skopeo \
       bind9-dnsutils ca-certificates curl etcd-client git less nano openssl \

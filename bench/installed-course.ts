@@ -42,8 +42,7 @@ export function copyWithoutTypeScript(installed: InstalledCourse, folder: string
     );
   const copy = locateCourse(join(folder, 'course', 'node_modules'));
   cpSync(installed.root, copy.root, { recursive: true });
-  for (const name of ['esbuild', 'libsql'])
-    symlinkSync(join(installed.modules, name), join(copy.modules, name));
+  symlinkSync(join(installed.modules, 'esbuild'), join(copy.modules, 'esbuild'));
   return copy;
 }
 

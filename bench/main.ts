@@ -1,14 +1,12 @@
 // The entry point of `npm run bench`, which compares the course with baselines such as plain
 // vitest.
-import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { cpus, tmpdir, totalmem } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { CommanderError } from 'commander';
 import { readCatalog } from '../exercises/catalog.ts';
 import { courseRoot } from '../grader/index.ts';
 import { findMissingPrerequisite } from './find-missing-prerequisite.ts';
-import { findNode, nodeMajor } from './find-node.ts';
 import { formatBenchRow } from './format-bench-row.ts';
 import { measureGroups } from './measure-groups.ts';
 import { type BenchOptions, parseBenchOptions } from './options.ts';
@@ -24,21 +22,11 @@ process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
   process.once(signal, () => process.exit(1));
 
-// The install size doesn't depend on the Node version.
-const node = options.rows.every((row) => row === 'install')
-  ? process.execPath
-  : (findNode(join(folder, 'node')) ??
-    exitWithMissing(
-      `Node ${nodeMajor} and can't download it. Run the benchmark with that version.`,
-    ));
-// The baselines are started with npx, which uses the first `node` on the PATH.
-if (node !== process.execPath) process.env.PATH = `${dirname(node)}${delimiter}${process.env.PATH}`;
-
 const machine = {
   cpu: cpus()[0]?.model ?? 'unknown',
   cores: cpus().length,
   memoryGiB: Math.round(totalmem() / 2 ** 30),
-  node: execFileSync(node, ['--version'], { encoding: 'utf8' }).trim(),
+  node: process.version,
   exercise: options.exercise,
 };
 if (!options.json)
@@ -47,7 +35,7 @@ if (!options.json)
   );
 const { rows, unmeasured } = await measureGroups(
   join(import.meta.dirname, 'measure-rows.js'),
-  { ...options, folder, node },
+  { ...options, folder },
   (row) => options.json || console.log(formatBenchRow(row)),
 );
 if (options.json) {

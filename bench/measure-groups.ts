@@ -14,7 +14,7 @@ interface BenchResult {
  */
 export async function measureGroups(
   program: string,
-  options: BenchOptions & { readonly folder: string; readonly node?: string },
+  options: BenchOptions & { readonly folder: string },
   onRow: (row: Row) => void,
 ): Promise<BenchResult> {
   const rows: Row[] = [];

@@ -10,8 +10,6 @@ interface ChildOptions {
   /** The script that reports the rows. */
   readonly program: string;
   readonly args: readonly string[];
-  /** The Node binary to run it with. Defaults to the current one. */
-  readonly node?: string;
   /** The child's temporary directory. */
   readonly folder: string;
   /** The timeout for each row. */
@@ -24,11 +22,11 @@ interface ChildOptions {
  * message.
  */
 export async function measureInChild(
-  { program, args, node = process.execPath, folder, minutes }: ChildOptions,
+  { program, args, folder, minutes }: ChildOptions,
   onRow: (row: Row) => void,
 ): Promise<string | null> {
   const env = { ...process.env, TMPDIR: folder };
-  const child = fork(program, args, { env, execPath: node, detached: true });
+  const child = fork(program, args, { env, detached: true });
   const kill = () => killProcessTree(child.pid!);
   process.once('exit', kill);
   let waitsFor = 'the process to start';

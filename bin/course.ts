@@ -24,7 +24,7 @@ exitWithSighupIfTerminalCloses();
 process.noDeprecation = true;
 
 const args = process.argv.slice(2);
-const unsupported = args[0] === 'doctor' ? undefined : findRuntimeProblem();
+const unsupported = findRuntimeProblem();
 if (unsupported) {
   process.stderr.write(`${unsupported.message}\n${unsupported.fix}\n`);
   process.exitCode = exitCode.usage;

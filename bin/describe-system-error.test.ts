@@ -10,13 +10,13 @@ it('explains a full disk and how to fix it', () => {
     'The disk is full. (/results/index.html)\nFree up some space, then run the same command again.',
   );
   expect(describeSystemError(createSystemError('SQLITE_FULL'))).toMatch(/^The disk is full\./);
-  expect(describeSystemError(createSystemError('SQLITE_IOERR_WRITE'))).toMatch(
+  expect(describeSystemError(createSystemError('SQLITE_IOERR'))).toMatch(
     /^A disk I\/O error occurred\./,
   );
 });
 
 it("explains that a class's directory is read-only", () => {
-  expect(describeSystemError(createSystemError('UNKNOWN_SQLITE_ERROR_1544'))).toMatch(
+  expect(describeSystemError(createSystemError('SQLITE_READONLY_DIRECTORY'))).toMatch(
     /^Can't write to the class's directory\./,
   );
 });

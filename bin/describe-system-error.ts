@@ -14,8 +14,7 @@ const systemErrors: Readonly<Record<string, readonly [problem: string, fix: stri
   EACCES: ['Permission denied for this file.', 'Change its permissions'],
   EPERM: ['Permission denied for this file.', 'Change its permissions'],
   SQLITE_READONLY: ["Can't write to the class database.", 'Change its owner or permissions'],
-  // libsql has no name for SQLITE_READONLY_DIRECTORY.
-  UNKNOWN_SQLITE_ERROR_1544: [
+  SQLITE_READONLY_DIRECTORY: [
     "Can't write to the class's directory.",
     'Change its owner or permissions',
   ],
@@ -50,9 +49,7 @@ export function describeSystemError(error: unknown): string | undefined {
     return 'The current directory has been deleted.\nRun `cd ..`, then run the same command again.';
   if (path && resolve(syscall === 'mkdtemp' ? dirname(path) : path) === resolve(tmpdir()))
     return `Can't use the temporary directory ${tmpdir()} (${code}).\nSet ${isWindows ? 'TEMP' : 'TMPDIR'} to a writable directory with free space, then run the same command again.`;
-  // SQLite's extended codes add a suffix to the primary code, as in SQLITE_IOERR_WRITE.
-  const [primaryCode] = /^SQLITE_[A-Z]+/.exec(code) ?? [code];
-  const explanation = systemErrors[primaryCode];
+  const explanation = systemErrors[code];
   if (!explanation) return undefined;
   const [problem, defaultFix] = explanation;
   const isForbidden = path !== undefined && (code === 'EACCES' || code === 'EPERM');

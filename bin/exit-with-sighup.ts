@@ -3,8 +3,8 @@ import { isWindows } from '../platform/index.ts';
 
 /**
  * Makes the process end as an unhandled SIGHUP would, if its terminal has closed by the time it
- * exits. A normal exit tries to restore that terminal, which makes Node 20 abort and leave a 100 MB
- * core file.
+ * exits. A normal exit tries to restore that terminal, which can make Node abort and leave a core
+ * file.
  */
 export function exitWithSighupIfTerminalCloses(): void {
   const terminals = isWindows ? [] : [process.stdout.fd, process.stderr.fd].filter(isatty);

@@ -6,15 +6,15 @@ import { findRuntimeProblem } from './find-runtime-problem.ts';
 
 const checkNodeVersion = (node: string) => findRuntimeProblem({ versions: { node } });
 
-it.each(['20.19.0', '22.0.0', '26.15.1'])('accepts Node %s', (version) => {
+it.each(['26.0.0', '26.15.1', '28.0.0'])('accepts Node %s', (version) => {
   expect(checkNodeVersion(version)).toBeUndefined();
 });
 
-it.each(['18.20.8', '20.18.3'])(
+it.each(['18.20.8', '24.24.0', '25.9.0'])(
   'rejects Node %s as too old and explains how to upgrade',
   (version) => {
     expect(checkNodeVersion(version)).toEqual({
-      message: expect.stringContaining('requires Node 20.19 or newer'),
+      message: expect.stringContaining('requires Node 26 or newer'),
       fix: expect.stringContaining('nvm install --lts'),
     });
   },
@@ -23,22 +23,17 @@ it.each(['18.20.8', '20.18.3'])(
 it.each([
   ['Bun', "process.versions.bun = '1.3.0'", "you're running Bun 1.3.0"],
   ['Deno', "process.versions.deno = '2.5.0'", "you're running Deno 2.5.0"],
-])(
-  'on %s, grade exits with an error and doctor fails the Node check',
-  (_, fakeRuntime, message) => {
-    const run = (...args: string[]) =>
-      spawnSync(
-        process.execPath,
-        ['--import', `data:text/javascript,${fakeRuntime}`, builtFile('course.js'), ...args],
-        { encoding: 'utf8' },
-      );
-    expect(run('grade', 'start/warm-up')).toMatchObject({
+])('on %s, commands exit with an error', (_, fakeRuntime, message) => {
+  const run = (...args: string[]) =>
+    spawnSync(
+      process.execPath,
+      ['--import', `data:text/javascript,${fakeRuntime}`, builtFile('course.js'), ...args],
+      { encoding: 'utf8' },
+    );
+  for (const args of [['grade', 'start/warm-up'], ['doctor']])
+    expect(run(...args)).toMatchObject({
       status: 2,
       stdout: '',
       stderr: expect.stringContaining(message),
     });
-    const { stdout } = run('doctor');
-    expect(stdout).toContain('✗ node');
-    expect(stdout).toContain(message);
-  },
-);
+});

@@ -24,10 +24,9 @@ export function findRuntimeProblem({ versions }: Runtime = process): RuntimeProb
       message: `The course requires Node, but you're running ${otherRuntime}.`,
       fix: `${installNode}. Then start the course with npx.`,
     };
-  const [major = 0, minor = 0] = versions.node.split('.').map(Number);
-  if (major > 20 || (major === 20 && minor >= 19)) return undefined;
+  if (Number.parseInt(versions.node, 10) >= 26) return undefined;
   return {
-    message: `The course requires Node 20.19 or newer, but you're running Node ${versions.node}.`,
+    message: `The course requires Node 26 or newer, but you're running Node ${versions.node}.`,
     fix: installNode,
   };
 }

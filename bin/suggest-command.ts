@@ -8,7 +8,7 @@ const launch = msg('To start, or to continue where you stopped, use "npx course 
 const suggestions = new Map([
   ['test', [grade, msg('To run your own tests, use "npx vitest".')]],
   ['check', [grade, msg('To check your setup, use "npx course doctor".')]],
-  ['run', [grade, msg('To run the file by itself, use "node FILE" on Node 24 or later.')]],
+  ['run', [grade, msg('To run the file by itself, use "node FILE".')]],
   ['goal', [msg('To practice on a cluster, use "npx course cluster goal".')]],
   ['submit', [msg('To pack your work for a class, use "npx course hand-in".')]],
   ['status', [list, msg('To check on your cluster, use "npx course cluster status".')]],

@@ -88,7 +88,7 @@ You learn most from code that you write yourself, and an assistant will gladly w
 
 ## Running and testing your code
 
-On Node 24 or later, you can run any file: \`node etcd/mvcc-store.ts\`. Add a \`console.log\` at the bottom to try something
+You can run any file: \`node etcd/mvcc-store.ts\`. Add a \`console.log\` at the bottom to try something
 out. Its output also appears when the file is graded.
 
 To write your own tests, run \`npm install -D vitest\` in this directory. Save this example as \`start/warm-up.test.ts\`,

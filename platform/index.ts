@@ -4,7 +4,6 @@ export { atExit } from './at-exit.ts';
 export { readBuildStamp } from './build-stamp.ts';
 export { enableCompileCache, getCompileCacheEnv } from './compile-cache.ts';
 export { copyTree } from './copy-tree.ts';
-export { addToGroup, groupBy } from './group-by.ts';
 export { isNewerVersion } from './is-newer-version.ts';
 export { lazy } from './lazy.ts';
 export { getPermissionFixCommand, suggestPermissionFix } from './permissions.ts';

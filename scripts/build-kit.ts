@@ -1,11 +1,6 @@
 import { build } from 'esbuild';
 import { courseRoot, courseVersion, kitModule } from '../grader/index.ts';
 
-/** With the sandbox's polyfills, what runs under the grader also runs under Node and vitest. */
-const entryPoint = `export * from './libraries/kit/index.ts';
-import { installPolyfills } from './grader/boundary/realm/polyfills/install.ts';
-installPolyfills();`;
-
 /**
  * Bundles `course/kit` for workspaces. It isn't minified, because learners step into it, and it
  * doesn't depend on the machine, because they commit it. The first line tells an older course
@@ -14,7 +9,7 @@ installPolyfills();`;
 export async function buildKit(): Promise<void> {
   await build({
     absWorkingDir: courseRoot,
-    stdin: { contents: entryPoint, resolveDir: courseRoot },
+    entryPoints: ['libraries/kit/index.ts'],
     outfile: kitModule,
     bundle: true,
     format: 'esm',

@@ -21,9 +21,8 @@ if (problem) {
 
 /** Returns advice if Node is too old, or if packages are missing or outdated. */
 function checkPrerequisites() {
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  if (major < 20 || (major === 20 && minor < 19))
-    return `It needs Node 20.19 or newer, and this is Node ${process.versions.node}.\nInstall the current Node from https://nodejs.org, then type:  npm ci`;
+  if (Number.parseInt(process.versions.node, 10) < 26)
+    return `It needs Node 26 or newer, and this is Node ${process.versions.node}.\nInstall the current Node from https://nodejs.org, then type:  npm ci`;
   const { dependencies, devDependencies } = readJson('package.json');
   const missing = Object.keys({ ...dependencies, ...devDependencies }).filter(
     (name) => !existsSync(join('node_modules', name)),
@@ -68,11 +67,11 @@ async function build() {
       console.error(
         "The course's build is missing or out of date. Building takes about 30 seconds.",
       );
-    const { default: Database } = await import('libsql');
+    const { DatabaseSync } = await import('node:sqlite');
     const cache = join('node_modules', '.cache');
     mkdirSync(cache, { recursive: true });
     // Use SQLite as a lock, because it's released however the process exits.
-    const lock = new Database(join(cache, 'build-turn'));
+    const lock = new DatabaseSync(join(cache, 'build-turn'));
     lock.exec('pragma busy_timeout = 600000');
     lock.exec('begin exclusive');
     if (isPrepare || !reuseBuild()) await import('../esbuild.config.mjs');

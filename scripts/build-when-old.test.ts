@@ -6,7 +6,6 @@ import {
   mkdtempSync,
   readFileSync,
   rmSync,
-  symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -39,8 +38,6 @@ beforeAll(() => {
   for (const path of [script, 'scripts/build-stamp.mjs', 'bin/start.mjs', 'bin/read-commit.mjs'])
     copyFileSync(join(root, path), join(cloneDir, path));
   mkdirSync(join(cloneDir, 'node_modules'));
-  for (const name of ['libsql', '@libsql', '@neon-rs', 'detect-libc'])
-    symlinkSync(join(root, 'node_modules', name), join(cloneDir, 'node_modules', name));
 });
 afterAll(() => rmSync(cloneDir, { recursive: true }));
 

@@ -1,4 +1,4 @@
-// Bundles and runs web/build.ts, so that it works on Node versions without TypeScript support.
+// Bundles and runs web/build.ts, because Node itself can't run parameter properties or resolve `course/kit`.
 import { rmSync } from 'node:fs';
 import { build } from 'esbuild';
 

@@ -1,7 +1,8 @@
 /**
- * Declares what a learner's code can use on every Node version, beyond ES2023. The course keeps this
- * file up to date in every workspace, which it can't do with a tsconfig.json that a learner has
- * edited. Where a library has two names, an editor with TypeScript 5 only knows the `esnext` one.
+ * Declares what a learner's code can use beyond ES2023. It leaves out rare features, such as
+ * Temporal, which not all of the site's browsers have. The course keeps this file up to date in
+ * every workspace, which it can't do with a tsconfig.json that a learner has edited. Where a library
+ * has two names, an editor with TypeScript 5 only knows the `esnext` one.
  *
  * A workspace deliberately has neither Node's types nor the browser's. With them, a learner who
  * forgot to import Kubernetes' `Node` or `Event` would get the global type of that name instead of
@@ -19,7 +20,7 @@ export const workspaceGlobals = `/// <reference lib="es2024.collection" />
 /// <reference lib="esnext.promise" />
 /// <reference lib="es2025.regexp" />
 
-// What \`using\` needs. TypeScript's own library would add DisposableStack, which Node 20 lacks.
+// What \`using\` needs. TypeScript's own library would add DisposableStack, which some browsers lack.
 interface SymbolConstructor {
   readonly dispose: unique symbol;
 }

@@ -27,7 +27,6 @@ import {
   windowsClusterFinding,
 } from '../../platform/index.ts';
 import { describeSystemError } from '../describe-system-error.ts';
-import { findRuntimeProblem } from '../find-runtime-problem.ts';
 import { isBuildStale } from '../refresh-build.ts';
 import { getTerminalInfo, printJson, printText } from '../terminal.ts';
 import { withGrader } from '../with-grader.ts';
@@ -57,9 +56,8 @@ const symbols = { good: '✓', note: '-', bad: '✗' } as const;
 /** Checks this machine's setup and prints each finding with advice on fixing it. */
 export async function doctor({ json, workspace }: DoctorOptions): Promise<void> {
   const gradingFinding = await checkGrading();
-  const runtimeProblem = findRuntimeProblem();
   const findings = [
-    checkNode(runtimeProblem),
+    describeNode(),
     gradingFinding,
     // If grading doesn't work, the sandbox's strength is irrelevant.
     ...(gradingFinding.state === 'good' ? [await checkSandbox()] : []),
@@ -69,7 +67,7 @@ export async function doctor({ json, workspace }: DoctorOptions): Promise<void> 
     ...checkWorkspace(workspace),
     ...(isWindows
       ? [{ ...windowsClusterFinding, advice: await suggestIsolation() }]
-      : await checkCluster(gradingFinding.state === 'good' && !runtimeProblem)),
+      : await checkCluster(gradingFinding.state === 'good')),
     checkTerminal(),
     ...checkBuild(),
     ...(isWindows ? [] : await checkRunningCluster(workspace)),
@@ -108,13 +106,10 @@ function formatFindings(findings: readonly DoctorFinding[]): string {
   return `course ${courseVersion}\n\n${lines.join('\n')}\n`;
 }
 
-function checkNode(runtimeProblem: ReturnType<typeof findRuntimeProblem>): DoctorFinding {
-  return {
-    name: 'node',
-    state: runtimeProblem ? 'bad' : 'good',
-    found: runtimeProblem?.message ?? `${process.versions.node} on ${process.platform}`,
-    advice: runtimeProblem?.fix ?? null,
-  };
+/** No command gets this far on a Node that's too old. */
+function describeNode(): DoctorFinding {
+  const found = `${process.versions.node} on ${process.platform}`;
+  return { name: 'node', state: 'good', found, advice: null };
 }
 
 /** Every command tries to rebuild a stale build first, so this only finds one if that failed. */

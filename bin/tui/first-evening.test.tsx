@@ -43,7 +43,7 @@ async function gradeWith(line: string): Promise<ResultRecord> {
 
 /** Waits until the frame stops changing and returns it. */
 async function waitForStableFrame(): Promise<string> {
-  for (let before = ''; ; ) {
+  for (let before = ''; ;) {
     const frame = await app.lastFrame();
     if (frame === before) return frame;
     before = frame;

@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
@@ -30,7 +29,7 @@ export class CommentedFiles {
         ({ uploadId, job, line, text }) =>
           !uploadId && text && job === one.job && line === one.line,
       );
-    const comments = groupBy(all, ({ learner, exercise }) => `${learner}\n${exercise}`);
+    const comments = Map.groupBy(all, ({ learner, exercise }) => `${learner}\n${exercise}`);
     for (const [key, rows] of comments)
       comments.set(
         key,

@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { GradingRules } from '../assignment/grading-rules.ts';
 import { formatShownPoints, isFinal } from '../gradebook/overrides.ts';
@@ -38,7 +37,7 @@ export async function readHistory(
   const changes = sortByTime(log.filter(({ learner }) => learners?.includes(learner) ?? true));
   const previousByTarget = new Map<string, Change>();
   const drafts = new Set(
-    [...groupBy(changes, ({ learner }) => learner).values()].flatMap((own) =>
+    [...Map.groupBy(changes, ({ learner }) => learner).values()].flatMap((own) =>
       own.filter((change, index) => isSuperseded(change, own[index + 1])),
     ),
   );

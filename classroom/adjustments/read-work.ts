@@ -1,7 +1,6 @@
 import { realpathSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
-import { groupBy } from '../../platform/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { GradingRules } from '../assignment/grading-rules.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
@@ -73,7 +72,9 @@ function toPart(given: string, hasSeveral: boolean): AttemptPart {
 }
 
 function assertDistinctNames(paths: readonly string[]): void {
-  for (const [first, second] of groupBy(paths, (path) => basename(path).toLowerCase()).values()) {
+  for (const [first, second] of Map.groupBy(paths, (path) =>
+    basename(path).toLowerCase(),
+  ).values()) {
     if (second)
       throw new ClassInputError(
         `Can't add both ${first} and ${second}, because they have the same name.`,

@@ -1,5 +1,4 @@
 import { courseVersion, scoreFraction } from '../../grader/index.ts';
-import { groupBy } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { formatIdentity } from '../assignment/identity.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
@@ -46,7 +45,7 @@ export async function listShortfalls(
         .filter(({ score }) => score.file === course.exercise(exercise).file)
         .filter(({ score }) => isHigher(score, cell.earned, cell.of));
       for (const { number, score } of higher.reverse()) {
-        works ??= groupBy(await data.works(), (work) => work.learner);
+        works ??= Map.groupBy(await data.works(), (work) => work.learner);
         const work = works
           .get(learner.id)
           ?.find((each) => each.exercise === exercise && getAttemptNumber(each) === number);

@@ -1,5 +1,4 @@
 // How answers are written, compared and combined.
-import { groupBy } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 
@@ -24,7 +23,7 @@ export function addAnswer(earlier: string[], answer: string): string[] {
 
 /** Throws ClassInputError if an answer replaces another one from the same command. */
 export function rejectConflicts(given: readonly TypedAnswer[]): void {
-  for (const group of groupBy(given, ([subject]) => normalize(subject)).values()) {
+  for (const group of Map.groupBy(given, ([subject]) => normalize(subject)).values()) {
     const kept = group.map(([, answer]) => answer).reduce(addAnswer, []);
     // A longer list may repeat an earlier one.
     const isKept = (answer: string) => kept.some((one) => `${one},`.startsWith(`${answer},`));

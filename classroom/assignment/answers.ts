@@ -1,5 +1,5 @@
 import { distance } from 'fastest-levenshtein';
-import { groupBy, quoteShellArg } from '../../platform/index.ts';
+import { quoteShellArg } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import {
@@ -215,7 +215,7 @@ export class Answers {
           : 'Remove --forget.',
       );
     const remaining = this.#without(forgotten);
-    const bySubject = groupBy(new Answers(newer).list(), ([subject]) => normalize(subject));
+    const bySubject = Map.groupBy(new Answers(newer).list(), ([subject]) => normalize(subject));
     const changed = [...bySubject.values()].map((given) => {
       const [subject] = given[0]!;
       const merged = given

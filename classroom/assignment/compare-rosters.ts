@@ -2,7 +2,6 @@
 // numbers are comparable: "id" may be a student number, a platform's id or a row number, and stored
 // classes don't record an identifier's column. So the rest of the class decides. Numbers count if
 // they also agree for the students whom we recognize by name or address.
-import { addToGroup, groupBy } from '../../platform/index.ts';
 import { couldBeSamePerson, getNameWords } from '../common/name-words.ts';
 import { listNameVariants, normalizeId } from '../common/normalize.ts';
 import type { Identity } from './identity.ts';
@@ -58,7 +57,7 @@ export function createProfiles(rosters: readonly (readonly Identity[])[]): Profi
   const shared = new Set(
     rosters.flatMap((roster) => {
       const keys = roster.filter(({ inRoster }) => inRoster !== false).flatMap(listKeys);
-      return [...groupBy(keys, (key) => key).values()].flatMap((uses) => uses[1] ?? []);
+      return [...Map.groupBy(keys, (key) => key).values()].flatMap((uses) => uses[1] ?? []);
     }),
   );
   return rosters.map((identities, roster) =>
@@ -94,7 +93,7 @@ export class RosterComparison {
   readonly #maxRowNumber: number;
 
   constructor(first: readonly Profile[], second: readonly Profile[]) {
-    this.#namesakes = [first, second].map((rows) => groupBy(rows, ({ name }) => name));
+    this.#namesakes = [first, second].map((rows) => Map.groupBy(rows, ({ name }) => name));
     this.#maxRowNumber = Math.max(maxRowNumber, first.length, second.length);
     const pairs = listRelatedPairs(first, second);
     const known = pairs.filter(
@@ -194,7 +193,7 @@ function listRelatedPairs(first: readonly Profile[], second: readonly Profile[])
   };
   const byClue = new Map<string, Profile[]>();
   for (const row of first) {
-    for (const clue of listClues(row)) addToGroup(byClue, clue, row);
+    for (const clue of listClues(row)) byClue.getOrInsert(clue, []).push(row);
   }
   return second.flatMap((b) =>
     [...new Set(listClues(b).flatMap((clue) => byClue.get(clue) ?? []))].map((a): Pair => [a, b]),

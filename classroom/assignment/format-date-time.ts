@@ -21,6 +21,6 @@ export function formatDateTime(ms: number, { timeZone, clockZone }: AssignmentTi
       timeZone: zone,
       timeZoneName: 'short',
     });
-  // Node 20 doesn't accept an offset as a time zone.
+  // `Intl` would name the offset GMT+1, which isn't how the assignment spells it.
   return `${new Date(ms + offset).toLocaleString('en-GB', { ...format, timeZone: 'UTC' })} UTC${zone}`;
 }

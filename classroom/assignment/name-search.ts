@@ -1,4 +1,3 @@
-import { addToGroup } from '../../platform/index.ts';
 import { getNameWords } from '../common/name-words.ts';
 import { normalizeId } from '../common/normalize.ts';
 import type { Account } from './account.ts';
@@ -37,10 +36,10 @@ export class NameSearch {
       for (const key of [...entries, ...stems, ...accounts.map(({ name }) => name)].map(
         normalizeId,
       )) {
-        if (!isShortNumber(key)) addToGroup(this.#byEntry, key, person.id);
+        if (!isShortNumber(key)) this.#byEntry.getOrInsert(key, []).push(person.id);
       }
       const [firstName] = getNameWords(person.name.split(',').at(-1)!);
-      if (firstName) addToGroup(this.#byFirstName, firstName, person.id);
+      if (firstName) this.#byFirstName.getOrInsert(firstName, []).push(person.id);
     }
   }
 

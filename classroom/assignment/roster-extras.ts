@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { addToGroup } from '../../platform/index.ts';
 import { listOf, pairOf } from '../common/stored-json.ts';
 import type { TableRow } from '../tables/table.ts';
 import type { CellAnnotation, Sheet } from '../tables/workbook.ts';
@@ -49,7 +48,7 @@ export function attachRosterExtras(
   const addText = (kind: RosterNote['kind'], text: string) => {
     const ids = search.inProse([text]);
     const isShared = ids.length > 1 && ids.length < learners.length;
-    for (const id of ids) addToGroup(notesByLearner, id, { kind, text, isShared });
+    for (const id of ids) notesByLearner.getOrInsert(id, []).push({ kind, text, isShared });
   };
   const addAnnotations = (
     cellAnnotations: readonly CellAnnotation[],
@@ -62,14 +61,14 @@ export function attachRosterExtras(
     for (const [line, ids] of owners) {
       const cells = cellAnnotations.filter((annotation) => annotation.line === line);
       for (const note of collectRowNotes(cells, header, header === roster.header)) {
-        for (const id of ids) addToGroup(notesByLearner, id, note);
+        for (const id of ids) notesByLearner.getOrInsert(id, []).push(note);
       }
     }
   };
 
   for (const { id, cells, notes } of saved) {
-    for (const [column, text] of cells) addToGroup(columns, id, [column, text]);
-    for (const note of notes) addToGroup(notesByLearner, id, note);
+    for (const [column, text] of cells) columns.getOrInsert(id, []).push([column, text]);
+    for (const note of notes) notesByLearner.getOrInsert(id, []).push(note);
   }
   for (const line of prose) addText('text', line);
   const idsByLine = new Map(roster.rows.map(({ line }, index) => [line, [learners[index]!.id]]));
@@ -93,7 +92,7 @@ export function attachRosterExtras(
       });
       if (dataColumns.length === 0) entries.push([sheet.name, 'listed']);
       for (const id of ids) {
-        for (const entry of entries) addToGroup(columns, id, entry);
+        for (const entry of entries) columns.getOrInsert(id, []).push(entry);
       }
       if (ids.length > 0) owners.set(line, ids);
     }

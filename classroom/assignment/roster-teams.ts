@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import type { Answers } from './answers.ts';
 import { NameSearch } from './name-search.ts';
 import { isNoGroup } from './roster-cells.ts';
@@ -36,7 +35,7 @@ export function formTeams(learners: readonly RosterLearner[], answers: Answers):
 function unifySpellings(learners: readonly RosterLearner[]): RosterLearner[] {
   const names = new Map<string, string>();
   const groups = learners.map(({ group }) => group);
-  for (const spellings of groupBy(groups, normalizeTeamName).values()) {
+  for (const spellings of Map.groupBy(groups, normalizeTeamName).values()) {
     const count = (name: string): number => spellings.filter((one) => one === name).length;
     const [usual] = [...new Set(spellings)].sort((a, b) => count(b) - count(a));
     for (const spelling of spellings) names.set(spelling, usual!);

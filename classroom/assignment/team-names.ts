@@ -1,4 +1,3 @@
-import { addToGroup } from '../../platform/index.ts';
 import { listNameVariants, normalizeId } from '../common/normalize.ts';
 import { formatIdentity } from './identity.ts';
 
@@ -36,7 +35,7 @@ export class TeamNames<Student> {
     for (const student of students.filter(getTeam)) {
       for (const [{ listKeys }, members] of this.#members) {
         for (const key of new Set(listKeys(getTeam(student)!))) {
-          if (key !== '') addToGroup(members, key, student);
+          if (key !== '') members.getOrInsert(key, []).push(student);
         }
       }
     }

@@ -1,4 +1,3 @@
-import { addToGroup } from '../../platform/index.ts';
 import { type Authorship, createUploadId } from '../store/authorship.ts';
 import {
   type AuthorEvidence,
@@ -103,7 +102,7 @@ export class AuthorLog {
     const isNew = !this.#byId.has(id);
     this.#byId.set(id, upload);
     if (!key) return;
-    addToGroup(this.#byKey, key, id);
+    this.#byKey.getOrInsert(key, []).push(id);
     if (isNew || !this.#byPath.has(path)) this.#byPath.set(path, id);
     if (isNew || !this.#bySender.has(getSender(upload))) this.#bySender.set(getSender(upload), id);
   }

@@ -1,4 +1,3 @@
-import { addToGroup } from '../../platform/index.ts';
 import type { Authorship } from '../store/authorship.ts';
 
 /** Creates a function that says whether some students are one person, or all wrote one upload. */
@@ -7,7 +6,7 @@ export function createCoauthorCheck(
 ): (ids: readonly string[]) => boolean {
   const written = new Map<string, Authorship[]>();
   for (const upload of uploads.filter(({ key }) => key)) {
-    for (const id of upload.authors) addToGroup(written, id, upload);
+    for (const id of upload.authors) written.getOrInsert(id, []).push(upload);
   }
   return (ids) =>
     ids.length < 2 ||

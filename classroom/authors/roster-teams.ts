@@ -1,4 +1,3 @@
-import { addToGroup } from '../../platform/index.ts';
 import type { Authorship } from '../store/authorship.ts';
 
 /** A student of the class. `group` is empty if they have no team, or the groups are sections. */
@@ -15,7 +14,7 @@ export class RosterTeams {
   constructor(students: readonly Student[]) {
     this.#teams = new Map(students.map(({ id, group }) => [id, group]));
     for (const { id, group } of students) {
-      if (group) addToGroup(this.#members, group, id);
+      if (group) this.#members.getOrInsert(group, []).push(id);
     }
   }
 

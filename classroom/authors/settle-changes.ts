@@ -2,7 +2,6 @@
 // function takes the rows from `listCurrentChanges`.
 
 import { isDeepStrictEqual } from 'node:util';
-import { groupBy } from '../../platform/index.ts';
 import type { GradingRules } from '../assignment/grading-rules.ts';
 import { type Extension, getExtendedDueMs } from '../assignment/late-policy.ts';
 import type { ManualExtension, OverallComment, Override } from '../store/adjustments.ts';
@@ -19,7 +18,7 @@ export function settleOverrides(rows: readonly Override[]): Settled<Override> {
   const active: Override[] = [];
   const rivals: Override[][] = [];
   const given = rows.filter(({ points }) => points !== null);
-  for (const cell of groupBy(
+  for (const cell of Map.groupBy(
     given,
     ({ learner, exercise }) => `${learner}\n${exercise}`,
   ).values()) {
@@ -57,7 +56,7 @@ export function settleExtensions(
 ): Settled<ManualExtension> {
   const getDueMs = (extension: Extension | null): number =>
     getExtendedDueMs(dueMs, extension, timeZone) ?? 0;
-  const byLearner = groupBy(
+  const byLearner = Map.groupBy(
     rows.filter(({ extension }) => extension),
     ({ learner }) => learner,
   );
@@ -84,7 +83,7 @@ export function settleExtensions(
 export function settleOverallComments(rows: readonly OverallComment[]): Map<string, string> {
   const comments = new Map<string, string>();
   const written = rows.filter(({ text }) => text !== null);
-  for (const [id, given] of groupBy(written, ({ learner }) => learner)) {
+  for (const [id, given] of Map.groupBy(written, ({ learner }) => learner)) {
     const own = given.find(({ uploadId }) => !uploadId);
     comments.set(id, own?.text ?? [...new Set(given.map(({ text }) => text))].join('\n\n'));
   }

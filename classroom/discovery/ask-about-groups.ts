@@ -2,7 +2,6 @@
 // (tutorials), whose students work alone. The same teams may also work alone for a week, which their
 // uploads don't show if someone is absent. So no one gets a teammate's work without `--groups`.
 
-import { groupBy } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import { needsGroups } from '../authors/decide-authors.ts';
@@ -22,7 +21,7 @@ export function areSections(learners: readonly MatchedLearner[]): boolean {
   const members = learners.filter(({ person }) => person.group && person.team !== 'by-answer');
   if (members.some(({ person }) => person.team || mentions(person.group, 'team'))) return false;
   if (members.some(({ submissions }) => submissions.some((one) => one.assignedTeam))) return false;
-  const groups = [...groupBy(members, ({ person }) => person.group)];
+  const groups = [...Map.groupBy(members, ({ person }) => person.group)];
   const countOwners = (groupMembers: MatchedLearner[]) =>
     new Set(groupMembers.flatMap(({ ownSubmissions }) => ownSubmissions?.at(-1) ?? [])).size;
   return (
@@ -53,7 +52,7 @@ export function askAboutGroups(
   const members = learners
     .map(({ person }) => person)
     .filter(({ id }) => context.unconfirmed.has(id));
-  const teams = [...groupBy(members, ({ group }) => group)].map(
+  const teams = [...Map.groupBy(members, ({ group }) => group)].map(
     ([team, people]) =>
       `  ${escapeControlChars(team)}: ${formatNameList(people.map(({ name }) => name))}`,
   );

@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
@@ -25,12 +24,13 @@ export function askAboutPermissions(
   const owned = learners.flatMap((learner) =>
     learner.sideFiles.filter(({ forbidden }) => forbidden).map((file) => ({ file, learner })),
   );
-  const aboutOwned = [...groupBy(owned, ({ file }) => file.forbidden!.path).values()].map((group) =>
-    ask(
-      group[0]!.file,
-      group.map(({ learner }) => learner),
-      assignment,
-    ),
+  const aboutOwned = [...Map.groupBy(owned, ({ file }) => file.forbidden!.path).values()].map(
+    (group) =>
+      ask(
+        group[0]!.file,
+        group.map(({ learner }) => learner),
+        assignment,
+      ),
   );
   const aboutLoose = looseFiles
     .filter(({ name, forbidden }) => forbidden && !answers.getChoice(name, looseFileChoices))

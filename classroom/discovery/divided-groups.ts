@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { hasStarted } from '../intake/exercise-files/match-exercise-files.ts';
 import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
 
@@ -7,7 +6,7 @@ export function listDividedGroups(
   learners: readonly LearnerSubmissions[],
   exercises: readonly string[],
 ): string[] {
-  const groups = groupBy(learners, ({ person }) => person.group);
+  const groups = Map.groupBy(learners, ({ person }) => person.group);
   groups.delete('');
   return [...groups].flatMap(([group, members]) => {
     // A member who has moved may have an upload that isn't this team's.

@@ -1,7 +1,6 @@
 // Takes a download's uploads to the author log. The matching has only said who sent each one, or
 // which team it names.
 
-import { addToGroup, groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
@@ -133,10 +132,10 @@ function decideDownload(
   const { teams } = context;
   const students = learners.map(({ person }) => person).filter(({ id }) => teams.has(id));
   const reader = new EvidenceReader(students, teams, title);
-  const partnersBySender = groupBy(partners, ({ submitter }) => submitter);
+  const partnersBySender = Map.groupBy(partners, ({ submitter }) => submitter);
   const matched = new Map<Submission, MatchedLearner[]>();
   for (const learner of learners) {
-    for (const submission of learner.submissions) addToGroup(matched, submission, learner);
+    for (const submission of learner.submissions) matched.getOrInsert(submission, []).push(learner);
   }
   const ids = new Map<LoadedAttempt, string>();
   for (const submission of submissions) {

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
-import { addToGroup } from '../../platform/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { hashTree } from '../intake/hash-tree.ts';
 import type { Authorship } from '../store/authorship.ts';
@@ -94,7 +93,7 @@ function createUploadLister(
   const byId = new Map([...own.values()].flat().map((one) => [one.id, one]));
   const written = new Map<string, string[]>();
   for (const upload of authors) {
-    for (const id of upload.authors) addToGroup(written, id, upload.id);
+    for (const id of upload.authors) written.getOrInsert(id, []).push(upload.id);
   }
   return (id) => {
     const ids = written.get(id) ?? [];

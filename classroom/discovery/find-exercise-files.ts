@@ -7,8 +7,7 @@ import type { LearnerSubmissions, LoadedAttempt } from './class-submissions.ts';
  * the attempt might be the exercise.
  */
 export type ExerciseFileResult =
-  | { readonly file: string }
-  | { readonly missing: 'not-submitted' | 'not-gradable' };
+  { readonly file: string } | { readonly missing: 'not-submitted' | 'not-gradable' };
 
 /**
  * Looks up the assignment's exercises in an attempt. Unrecognized content never counts as "not

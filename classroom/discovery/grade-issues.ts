@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { type Choices, formatAnswerInstructions } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
@@ -30,13 +29,13 @@ export interface GradeIssue {
 /** Merges issues into one question per subject, however many students it affects. */
 export function toQuestions(issues: readonly GradeIssue[]): Question[] {
   const relevant = issues.filter(({ learner }) => !learner.person.excused);
-  return [...groupBy(relevant, ({ subject }) => subject)].map(([subject, group]) => {
+  return [...Map.groupBy(relevant, ({ subject }) => subject)].map(([subject, group]) => {
     const details = group.map(
       ({ learner, evidence }) => `${formatLearner(learner)} has ${evidence}`,
     );
     const { ignore, ...choices } = Object.assign({}, ...group.map((issue) => issue.choices));
     const remedy = formatAnswerInstructions(subject, { ...choices, ...(ignore && { ignore }) });
-    const byLearner = groupBy(group, ({ learner }) => learner.person.id);
+    const byLearner = Map.groupBy(group, ({ learner }) => learner.person.id);
     const held = [...byLearner].map(([id, own]): [string, string[]] => [
       id,
       own.flatMap((one) => one.exercises),

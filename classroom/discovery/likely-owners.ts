@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { getNameWords } from '../common/name-words.ts';
 import { listNameVariants, normalizeId } from '../common/normalize.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
@@ -65,7 +64,7 @@ function listAliases({ person, ownSubmissions = [] }: MatchedLearner): string[] 
  */
 export function createCopyOwnerFinder(owners: readonly LearnerSubmissions[]): OwnerFinder {
   const sorted = owners.toSorted((a, b) => a.person.id.length - b.person.id.length);
-  const byOriginal = groupBy(sorted, ({ person }) => stripCopySuffix(person.id));
+  const byOriginal = Map.groupBy(sorted, ({ person }) => stripCopySuffix(person.id));
   return (unmatched) => {
     const name = stripExtension(unmatched.name);
     const original = stripCopySuffix(name);

@@ -1,7 +1,6 @@
 // A roster has one time per student. This file decides which upload that time belongs to, so that
 // new work never inherits it.
 
-import { addToGroup } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { isSameZone } from '../assignment/time-zone.ts';
@@ -38,7 +37,7 @@ export function assignRosterTimes(
 ): LearnerSubmissions[] {
   const byUpload = new Map<string | undefined, LearnerSubmissions[]>();
   for (const learner of learners) {
-    for (const { id } of learner.attempts) addToGroup(byUpload, id, learner);
+    for (const { id } of learner.attempts) byUpload.getOrInsert(id, []).push(learner);
   }
   const hasTeamTime = ({ attempts }: LearnerSubmissions): boolean => {
     const authors = attempts.length > 0 ? byUpload.get(attempts.at(-1)!.id)! : [];

@@ -1,4 +1,3 @@
-import { addToGroup } from '../../platform/index.ts';
 import type { Submission } from '../intake/submission.ts';
 import type {
   ClassSubmissions,
@@ -29,7 +28,7 @@ export function shareUploads(
   const written = new Map<string, Submission[]>();
   for (const submission of download.submissions) {
     for (const id of new Set(listUploads(submission, download.getUploads).flatMap(getAuthors)))
-      addToGroup(written, id, submission);
+      written.getOrInsert(id, []).push(submission);
   }
   const authorsOfWork = learners.map((learner): LearnerSubmissions => {
     const { id } = learner.person;

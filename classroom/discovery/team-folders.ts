@@ -4,7 +4,6 @@
 // and contents. If that's unclear, the teacher is asked.
 
 import { basename, dirname, relative } from 'node:path';
-import { groupBy } from '../../platform/index.ts';
 import { type Answers, formatAnswerInstructions } from '../assignment/answers.ts';
 import { formatNameList } from '../common/format-name-list.ts';
 import type { EntryLabel } from '../intake/downloads/label.ts';
@@ -93,7 +92,7 @@ function listFolders(
   fingerprint: (submission: Submission) => string,
 ): GroupFolder[] {
   const present = learners.filter(({ submissions }) => submissions.length > 0);
-  const byFolder = groupBy(present, ({ submissions }) => {
+  const byFolder = Map.groupBy(present, ({ submissions }) => {
     const dirs = submissions[0]!.attempts.map(({ path }) => dirname(path));
     return dirs.find((dir) => !isSortingFolder(basename(dir))) ?? dirs[0]!;
   });
@@ -168,7 +167,7 @@ export function askAboutTeamFolders(
   exercises: readonly string[],
 ): Question[] {
   const uncertain = learners.filter(({ possibleTeam }) => possibleTeam);
-  const folders = [...groupBy(uncertain, ({ possibleTeam }) => possibleTeam)];
+  const folders = [...Map.groupBy(uncertain, ({ possibleTeam }) => possibleTeam)];
   if (folders.length === 0) return [];
   const evidence = folders.map(([name, group]) => {
     const withoutWork = group.filter(({ attempts }) => attempts.length === 0);

@@ -2,7 +2,6 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { openSourceTree } from '../../grader/index.ts';
-import { groupBy } from '../../platform/index.ts';
 import { decodeText } from '../../text/index.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { matchExerciseFiles } from '../intake/exercise-files/match-exercise-files.ts';
@@ -116,7 +115,7 @@ async function followRenumbering(
   learners: readonly LearnerSubmissions[],
 ): Promise<void> {
   const choices = await readChoices(data);
-  const marks = groupBy(await data.adjustments.list('marks'), ({ learner }) => learner);
+  const marks = Map.groupBy(await data.adjustments.list('marks'), ({ learner }) => learner);
   for (const { person, attempts, history } of learners) {
     for (const upload of history?.uploads ?? []) {
       const { number } = findUpload(attempts, identifyUpload(upload)) ?? upload;

@@ -1,7 +1,7 @@
 // Asks about manual points and extensions that disagree with each other, or with work that came
 // after them. Setting them again is the answer.
 
-import { groupBy, quoteShellArg } from '../../platform/index.ts';
+import { quoteShellArg } from '../../platform/index.ts';
 import { formatList } from '../../text/words.ts';
 import type { GradingRules } from '../assignment/grading-rules.ts';
 import { formatLearnerName } from '../assignment/learner-name.ts';
@@ -81,7 +81,7 @@ export function doubtRivalExtensions(
 export function askAboutMarks(doubts: readonly Doubt[]): Question[] {
   const getKey = ({ team, reason, exercises }: Doubt): string =>
     JSON.stringify([team.toSorted(), reason, exercises]);
-  return [...groupBy(doubts, getKey).values()]
+  return [...Map.groupBy(doubts, getKey).values()]
     .flatMap((same) => (same.length === same[0]!.team.length ? [same] : same.map((one) => [one])))
     .map(toQuestion);
 }

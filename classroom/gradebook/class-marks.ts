@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import type { GradingRules } from '../assignment/grading-rules.ts';
 import { askAboutAuthors } from '../authors/ask-about-authors.ts';
 import { RosterTeams } from '../authors/roster-teams.ts';
@@ -77,7 +76,7 @@ export class ClassMarks {
     const points = settleOverrides(
       overrides.filter((one) => !(one.uploadId && waiting.has(one.learner))),
     );
-    this.#active = groupBy(points.active, getCellKey);
+    this.#active = Map.groupBy(points.active, getCellKey);
     this.#rivals = new Map(points.rivals.map((rows) => [getCellKey(rows[0]!), rows]));
     const deadlines = settleExtensions(extensions, learners, rules);
     this.extensions = new Map(deadlines.active.map((one) => [one.learner, one]));
@@ -139,7 +138,7 @@ export class ClassMarks {
       const names = upload && this.#toShared(upload)?.names;
       return names ? { exercise: cell.exercise, names } : [];
     });
-    return [...groupBy(shared, ({ names }) => names.join('\n')).values()].map((same) => ({
+    return [...Map.groupBy(shared, ({ names }) => names.join('\n')).values()].map((same) => ({
       names: same[0]!.names,
       exercises: same.map(({ exercise }) => exercise),
     }));
@@ -180,7 +179,7 @@ export class ClassMarks {
         .map((row) => ({ id: row.uploadId!, text: `the extension "${row.text}"` })),
     ];
     return new Map(
-      [...groupBy(changes, ({ id }) => id)].map(([id, same]) => [
+      [...Map.groupBy(changes, ({ id }) => id)].map(([id, same]) => [
         id,
         [...new Set(same.map(({ text }) => text))],
       ]),

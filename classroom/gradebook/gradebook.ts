@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import type { GradingRules } from '../assignment/grading-rules.ts';
 import { normalizeId } from '../common/normalize.ts';
 import { withExtension } from '../discovery/extensions.ts';
@@ -99,7 +98,7 @@ export interface GradebookInput extends MarkInput {
  */
 export function computeGradebook(rules: GradingRules, input: GradebookInput): Gradebook {
   const jobs = new Map(input.jobs.map((job) => [job.id, job]));
-  const works = groupBy(input.works, getCellKey);
+  const works = Map.groupBy(input.works, getCellKey);
   const marks = new ClassMarks(rules, input);
   const { extensions } = marks;
   // The last decision on each topic wins.

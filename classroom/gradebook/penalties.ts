@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { formatList, pluralize } from '../../text/words.ts';
 import { formatDuration } from '../assignment/duration.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
@@ -47,7 +46,7 @@ export interface Penalties {
  */
 export function listPenalties(grades: Gradebook, failures: readonly RunFailure[]): Penalties {
   const { rows, rules, of } = grades;
-  const failuresByLearner = groupBy(failures, ({ learner }) => learner.id);
+  const failuresByLearner = Map.groupBy(failures, ({ learner }) => learner.id);
   return {
     late: rows.flatMap((row) => listLatePenalties(row, rules)).sort((a, b) => b.lost - a.lost),
     lowered: rows.flatMap((row) => {
@@ -100,7 +99,7 @@ function listLatePenalties(row: GradebookRow, rules: GradingRules): LatePenalty[
     .filter(({ attempt }) => attempt !== null)
     .map((cell) => ({ ...cell, ...cell.outscored }));
   const penalized = submitted.filter((cell) => getPointsLostToLateness(cell) > 0);
-  return [...groupBy(penalized, ({ attempt }) => attempt).values()].map((cells) => {
+  return [...Map.groupBy(penalized, ({ attempt }) => attempt).values()].map((cells) => {
     const { time = { ms: null }, lateMs, percentOff, outscored } = cells[0]!;
     const lost = sumPoints(cells.map(getPointsLostToLateness));
     const scope = submitted.some((cell) => cell.percentOff !== percentOff || !takesPenalty(cell))
@@ -209,7 +208,7 @@ function combineCauses(
   explain: (cell: GradebookCell) => Cause,
 ): Penalty {
   const { learner } = row;
-  const groups = [...groupBy(cells, (cell) => explain(cell).join('\n')).values()];
+  const groups = [...Map.groupBy(cells, (cell) => explain(cell).join('\n')).values()];
   const [reason, detail = ''] = explain(cells[0]!);
   if (groups.length === 1 && cells.length === row.cells.length) return { learner, reason, detail };
   const isMixed = cells.some((cell) => explain(cell)[0] !== reason);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { NameSearch } from '../assignment/name-search.ts';
 import type { GoalReport } from '../intake/goal-report.ts';
 import type { ClassData } from '../store/class-data.ts';
@@ -22,7 +21,7 @@ export async function readReportedGoals(
   if (goals.length === 0) return undefined;
   const histories = await data.facts.get('uploads');
   const learners = rows.map(({ learner }) => learner);
-  const reports = groupBy(listOwnReports(learners, histories), ({ id }) => id);
+  const reports = Map.groupBy(listOwnReports(learners, histories), ({ id }) => id);
   return new Map(
     learners.map(({ id }) => {
       const own = reports.get(id)?.map(({ report }) => report) ?? [];
@@ -51,7 +50,7 @@ function listOwnReports(
       goalReports.map((report) => ({ learner, key, report })),
     ),
   );
-  const byReport = groupBy(copies, ({ key, report }) => key + JSON.stringify(report));
+  const byReport = Map.groupBy(copies, ({ key, report }) => key + JSON.stringify(report));
   return [...byReport.values()].flatMap((same) => {
     const { report } = same[0]!;
     const team = [...new Set(same.map(({ learner }) => learner))];

@@ -1,4 +1,3 @@
-import { addToGroup } from '../../platform/index.ts';
 import { tryRead } from '../common/file-errors.ts';
 import type { SubmissionEntry } from './entry.ts';
 import { getBaseName } from './exercise-files/normalize-file-name.ts';
@@ -22,7 +21,7 @@ export function readFileLists(
     const [name, other] = new Set(cells.map(getBaseName).filter((cell) => names.has(cell)));
     if (name === undefined || other !== undefined) continue;
     const rest = cells.filter((cell) => getBaseName(cell) !== name).join('; ');
-    addToGroup(rowsByName, name, rest);
+    rowsByName.getOrInsert(name, []).push(rest);
   }
   return new Map(
     [...rowsByName].flatMap(([name, rows]) => (rows.length > 1 ? [] : [[name, rows[0]!]])),

@@ -1,5 +1,4 @@
 import { dirname, join } from 'node:path';
-import { groupBy } from '../../platform/index.ts';
 import type { AttemptPart, LocatedAttempt } from './attempt.ts';
 import { type EntryLabel, getOwnerKey, type Owner } from './downloads/label.ts';
 import { normalizeFileName } from './exercise-files/normalize-file-name.ts';
@@ -29,9 +28,9 @@ export interface Submission {
 
 /** Groups labeled entries into submissions by owner. */
 export function groupSubmissions(labels: readonly EntryLabel[]): Submission[] {
-  return [...groupBy(labels, getOwnersKey).values()].map((ownerLabels) => {
+  return [...Map.groupBy(labels, getOwnersKey).values()].map((ownerLabels) => {
     const attempts = [
-      ...groupBy(ownerLabels, (one) => dirname(one.entry.path) + one.attemptKey).values(),
+      ...Map.groupBy(ownerLabels, (one) => dirname(one.entry.path) + one.attemptKey).values(),
     ]
       .flatMap(splitResubmissions)
       .map(toAttempt)

@@ -2,7 +2,6 @@ import { basename, join } from 'node:path';
 import { AuthorError, type Exercise } from '../../exercises/index.ts';
 import { hashText } from '../../grader/hosting.ts';
 import { type InterviewQuestions, readInterviewQuestions } from '../../grader/index.ts';
-import { groupBy } from '../../platform/index.ts';
 import { formatList, pluralize } from '../../text/words.ts';
 import { findLearnerRow, resolveExercise } from '../adjustments/find-learner-row.ts';
 import { parseAnswerKeysDir } from '../assignment/assignment.ts';
@@ -172,7 +171,7 @@ function findSkipReason({ status, job, isStub, held, open }: GradebookCell): str
 }
 
 function describeSkipped(cells: readonly GradebookCell[]): string[] {
-  return [...groupBy(cells, findSkipReason)].map(
+  return [...Map.groupBy(cells, findSkipReason)].map(
     ([reason, group]) => `Skipped ${nameExercises(group)}: ${reason}.`,
   );
 }

@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { publicFiles } from '../../exercises/index.ts';
 import { findStudentLines } from '../../exercises/stub-updates/index.ts';
 import { formatFailure, getGroupRows, listFailures } from '../../grader/index.ts';
-import { groupBy } from '../../platform/index.ts';
 import { CommentedFiles } from '../adjustments/commented-files.ts';
 import { findLearnerCell } from '../adjustments/find-learner-row.ts';
 import { splitLines } from '../adjustments/find-line.ts';
@@ -147,7 +146,7 @@ export async function getClassView(course: OpenedClass): Promise<ClassView> {
   }
   const knownNamesOf = createNameLookup(await course.store.data.facts.get('names'));
   const stopped = await course.listRunFailures(grades);
-  const namesakes = groupBy(rows, getNameKey);
+  const namesakes = Map.groupBy(rows, getNameKey);
   return {
     title: rules.title,
     exercises: rules.exercises.map(({ id, title }) => ({ id, title })),

@@ -1,4 +1,3 @@
-import { addToGroup, groupBy } from '../../platform/index.ts';
 import { findMentions, splitWords } from '../assignment/find-mentions.ts';
 import { formatLearnerName } from '../assignment/learner-name.ts';
 import { RosterIndex } from '../assignment/roster-index.ts';
@@ -49,7 +48,7 @@ export function matchLearners(
   const claims = listClaimsWithTeams(index, submissions, title);
   const certain = new Map<RosterLearner, Claim[]>();
   for (const claim of claims.filter(({ match }) => match?.isCertain)) {
-    for (const person of claim.match!.learners) addToGroup(certain, person, claim);
+    for (const person of claim.match!.learners) certain.getOrInsert(person, []).push(claim);
   }
   const claimsByLearner = new Map(
     index.learners.map((person) => [person, getOwnClaims(person, certain.get(person) ?? [])]),
@@ -191,7 +190,7 @@ function listUnknownOwners(
   index: RosterIndex,
 ): MatchedLearner[] {
   const taken = new Set(index.learners.map(({ id }) => id));
-  return [...groupBy(unassigned, ({ owner }) => getOwnerKey(owner)).values()].map((claims) => {
+  return [...Map.groupBy(unassigned, ({ owner }) => getOwnerKey(owner)).values()].map((claims) => {
     const { owner, submission, match } = claims[0]!;
     const ownerId = getOwnerId(owner);
     const id = taken.has(ownerId) ? `${ownerId} (${submission.names[0]})` : ownerId;

@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { areIndependent, type Mention, type Word } from '../assignment/find-mentions.ts';
 import { isCalendarDay, looksLikeDate } from './dates.ts';
 
@@ -87,11 +86,13 @@ export class NamingPatterns {
         .filter((one) => !isName(one))
         .map((one) => ({ text: one.text, position: this.#positionOf(one.words[0]!, words) })),
     );
-    const usual = [...groupBy(matches, ({ position }) => position)].filter(([position, group]) => {
-      const distinct = [...new Set(group.map(({ text }) => text))];
-      const isMajority = distinct.length > positionCounts.get(position)! / 2;
-      return isMajority && isSignificant(distinct, texts.length);
-    });
+    const usual = [...Map.groupBy(matches, ({ position }) => position)].filter(
+      ([position, group]) => {
+        const distinct = [...new Set(group.map(({ text }) => text))];
+        const isMajority = distinct.length > positionCounts.get(position)! / 2;
+        return isMajority && isSignificant(distinct, texts.length);
+      },
+    );
     return new Set(usual.map(([position]) => position));
   }
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { formatList } from '../../text/words.ts';
 import { formatDateTime } from '../assignment/format-date-time.ts';
 import type { CourseClass } from '../class.ts';
@@ -195,7 +194,7 @@ function getCode({ mine, theirs }: Conflict<Entry>, side: Side): string {
 
 /** If both sides have ticked off a whole team as marked, its members have the same conflict. */
 function groupConflicts(conflicts: readonly Conflict<Entry>[]): Conflict<Entry>[][] {
-  return [...groupBy(conflicts, (conflict) => getCode(conflict, 'mine')).values()];
+  return [...Map.groupBy(conflicts, (conflict) => getCode(conflict, 'mine')).values()];
 }
 
 function summarizeConflict(

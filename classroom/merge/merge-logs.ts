@@ -1,7 +1,6 @@
 // Merges two append-only logs in which the last entry about a subject counts. A log only takes in
 // entries that its last one replaces or agrees with, so having an entry means having dealt with it.
 // That tells which side is ahead without comparing clocks or authors.
-import { groupBy } from '../../platform/index.ts';
 
 export interface LogEntry {
   /** The same in every log that has this entry. */
@@ -78,8 +77,8 @@ function findConflicts<Entry extends LogEntry>(
   theirs: readonly Entry[],
 ): Conflict<Entry>[] {
   const getFamily = ({ parent, subject }: Entry) => parent ?? subject;
-  const myFamilies = groupBy(mine, getFamily);
-  return [...groupBy(theirs, getFamily)].flatMap(([family, their]) => {
+  const myFamilies = Map.groupBy(mine, getFamily);
+  return [...Map.groupBy(theirs, getFamily)].flatMap(([family, their]) => {
     const my = myFamilies.get(family) ?? [];
     const all = { mine: listDifferences(my, their), theirs: listDifferences(their, my) };
     if (hides(my, their) || hides(their, my)) return [all];

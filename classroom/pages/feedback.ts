@@ -116,6 +116,7 @@ export function listExerciseNotes(
   row: GradebookRow,
   { cell, exercise, record }: ExerciseFeedback,
 ): string[] {
+  // Records that were graded before Node 26 was required may have this problem.
   const notes = record?.problem?.kind === 'old-node' ? [record.problem.message] : [];
   if (cell.status === 'not-submitted') notes.push(words.notSubmitted);
   if (cell.status === 'not-gradable')

@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import {
   createProfiles,
   haveSameGivenName,
@@ -175,7 +174,7 @@ export class People {
         ({ reason }) => reason !== 'same row' && linkReasons.indexOf(reason) <= strength,
       )
       .filter(({ pair: [a, b] }) => this.#canMerge(this.#personOf(a), this.#personOf(b)));
-    const uses = groupBy(
+    const uses = Map.groupBy(
       matches.flatMap(({ pair }) => pair),
       (row) => row,
     );

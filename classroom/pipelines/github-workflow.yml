@@ -12,7 +12,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - name: box
         run: |
           sudo apt-get update -qq && sudo apt-get install -y -qq bubblewrap

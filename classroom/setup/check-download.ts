@@ -1,5 +1,4 @@
 import { statSync } from 'node:fs';
-import { groupBy } from '../../platform/index.ts';
 import {
   checkSubmissionCount,
   downloadLimits,
@@ -47,7 +46,7 @@ function checkSize(archive: string, bytes: number, packedBytes: number): void {
 
 /** Returns an archive's top-level names, skipping any folders that wrap the whole content. */
 function listTopLevel(paths: readonly string[]): string[] {
-  const byName = groupBy(paths, (path) => path.split('/', 1)[0]!);
+  const byName = Map.groupBy(paths, (path) => path.split('/', 1)[0]!);
   const names = [...byName.keys()].filter((name) => name !== '' && !systemFiles.test(name));
   const [wrapper, ...others] = names.filter(
     (name) => byName.get(name)![0] !== name || getFileKind(name) !== 'unknown',

@@ -4,7 +4,6 @@
 
 import { mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { groupBy } from '../../platform/index.ts';
 import { wallClockToEpochMs } from '../assignment/time-zone.ts';
 import { fileExists } from '../common/file-errors.ts';
 
@@ -25,7 +24,7 @@ export function applyTimeZone(folder: string, zone: string): void {
     readFileSync(getRecordPath(folder), 'utf8'),
   );
   if (saved.zone === zone) return;
-  for (const [wallMs, entries] of groupBy(saved.times, ([, ms]) => ms)) {
+  for (const [wallMs, entries] of Map.groupBy(saved.times, ([, ms]) => ms)) {
     const oldMs = wallClockToEpochMs(wallMs, saved.zone);
     const time = new Date(wallClockToEpochMs(wallMs, zone));
     for (const [name] of entries) {

@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from 'node:util';
-import { groupBy } from '../../platform/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import { findDurationUnit } from '../assignment/duration.ts';
 import { formatIdentity } from '../assignment/identity.ts';
@@ -124,7 +123,7 @@ export function createFinder(
     `id\n${id}`,
     ...new Set(logins.map(normalizeId)),
   ];
-  const byKey = groupBy(
+  const byKey = Map.groupBy(
     roster.flatMap((learner) => listKeys(learner).map((key) => ({ key, learner }))),
     ({ key }) => key,
   );
@@ -147,7 +146,7 @@ function createComparer(
 ): (id: string, a: RosterLearner, b: RosterLearner) => string[] {
   const { rules, setup, learners, works, decisions } = inputs;
   const answers = new Answers(setup.answers);
-  const worksByLearner = groupBy(
+  const worksByLearner = Map.groupBy(
     works.filter(({ missing }) => missing !== 'not-submitted'),
     ({ learner }) => learner,
   );

@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
 import { courseVersion } from '../../grader/index.ts';
-import { addToGroup } from '../../platform/index.ts';
 import { formatIdentity } from '../assignment/identity.ts';
 import { createCoauthorCheck } from '../authors/coauthors.ts';
 import { tolerate } from '../common/file-errors.ts';
@@ -35,7 +34,7 @@ export async function findCopies(course: OpenedClass, grades: Gradebook): Promis
     const sets = new Map<string, StoredLearner[]>();
     for (const [learner, job] of listJobs(grades, exercise)) {
       const fingerprint = fingerprints[job];
-      if (fingerprint) addToGroup(sets, fingerprint, learner);
+      if (fingerprint) sets.getOrInsert(fingerprint, []).push(learner);
     }
     if (sets.size === 0) return [];
     const solutions = getSolutionFingerprints(course.exercise(exercise));

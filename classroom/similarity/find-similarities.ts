@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { publicFiles, secretFiles } from '../../exercises/index.ts';
-import { addToGroup } from '../../platform/index.ts';
 import { isSameCode } from '../../text/index.ts';
 import { createCoauthorCheck } from '../authors/coauthors.ts';
 import { fileExists } from '../common/file-errors.ts';
@@ -116,7 +115,9 @@ async function listDistinctFiles(
 ): Promise<DistinctFile[]> {
   const learners = new Map<string, string[]>();
   for (const [learner, job] of listJobs(grades, exercise))
-    addToGroup(learners, normalizeLineEndings(await course.readSolutionText(job)), learner.id);
+    learners
+      .getOrInsert(normalizeLineEndings(await course.readSolutionText(job)), [])
+      .push(learner.id);
   return [...learners].map(([text, ids]) => ({ text, learners: ids }));
 }
 

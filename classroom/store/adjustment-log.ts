@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { parseAdjustmentRow, toAdjustmentRow } from './adjustment-rows.ts';
 import type {
   Adjustment,
@@ -75,7 +74,7 @@ export class AdjustmentLog {
 
   /** Records adjustments with their own authors and times. */
   async appendAll(adjustments: readonly Adjustment[]): Promise<void> {
-    for (const [table, group] of groupBy(adjustments, (adjustment) => adjustment.table)) {
+    for (const [table, group] of Map.groupBy(adjustments, (adjustment) => adjustment.table)) {
       const rows = group.map(toAdjustmentRow);
       const columns = Object.keys(rows[0]!);
       const values = rows.map((row) => columns.map((column) => row[column]));

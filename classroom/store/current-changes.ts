@@ -1,7 +1,6 @@
 // Points, comments and extensions are for one student, or for the authors of one upload. The last
 // row for either counts, unless another row that reaches the same student lists it as replaced.
 
-import { groupBy } from '../../platform/index.ts';
 import type { Adjustment, Change, TeamTable } from './adjustments.ts';
 import type { Authorship } from './authorship.ts';
 import { hashRow } from './hash-row.ts';
@@ -40,7 +39,7 @@ export function listCurrentChanges<Row extends Adjustment<TeamTable>>(
   uploads: readonly Authorship[],
 ): Row[] {
   const rows = addressChanges(listLastChanges(log), uploads);
-  const replaced = groupBy(
+  const replaced = Map.groupBy(
     rows.filter(({ replaces }) => replaces?.length),
     (row) => `${row.learner}\n${getChangeSubject(row)}`,
   );

@@ -40,7 +40,7 @@ export async function insertRows(
   }
 }
 
-/** Replaces NUL characters. PostgreSQL rejects them, and SQLite's driver reads text only up to one. */
+/** Replaces NUL characters. PostgreSQL rejects them, and both databases must store the same text. */
 export function sanitizeValue(value: unknown): unknown {
   return typeof value === 'string' ? value.replaceAll('\0', '\uFFFD') : value;
 }

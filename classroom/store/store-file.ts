@@ -1,10 +1,10 @@
 import { appendFileSync, existsSync } from 'node:fs';
-import type Database from 'libsql';
-import { requirePackage } from '../../grader/hosting.ts';
+import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlite';
 import { courseVersion } from '../../grader/index.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import type { Row } from './database.ts';
 import { authorsVersion, initialSchema, migrations } from './migration/sqlite-tables.ts';
+import { nameSqliteError, withSqliteCodes } from './sqlite-error.ts';
 
 /** A write waits for every reader, and rendering a large class's report reads for a while. */
 const lockTimeoutMs = 60_000;
@@ -14,25 +14,22 @@ const lockTimeoutMs = 60_000;
  * returns.
  */
 export class StoreFile {
-  private readonly db: Database.Database;
+  private readonly db: DatabaseSync;
   /**
    * Caches the last prepared statement. Bulk changes repeat one statement, and parsing it takes as
    * long as running it.
    */
-  private lastRun: { readonly sql: string; readonly statement: Database.Statement } | undefined;
+  private lastRun: { readonly sql: string; readonly statement: StatementSync } | undefined;
 
   /** `name` is how errors refer to the file. */
   constructor(
     private readonly path: string,
     private readonly name: string = path,
   ) {
-    // Loaded lazily, and only here, because it's a native module that only classes need.
-    const Sqlite = requirePackage('libsql') as typeof Database;
     try {
-      this.db = new Sqlite(path, { timeout: lockTimeoutMs });
+      this.db = new DatabaseSync(path, { timeout: lockTimeoutMs });
     } catch (error) {
-      // libsql sets no code for this error.
-      throw Object.assign(error as Error, { code: 'SQLITE_CANTOPEN', path });
+      throw Object.assign(nameSqliteError(error), { path });
     }
   }
 
@@ -62,23 +59,25 @@ export class StoreFile {
   }
 
   close(): void {
-    this.db.close();
+    if (this.db.isOpen) this.db.close();
   }
 
   /** Runs statements that have no parameters. */
   exec(sql: string): void {
-    this.db.exec(sql);
+    withSqliteCodes(() => this.db.exec(sql));
   }
 
   /** Undoes the open transaction, if any. On a full disk, SQLite may have done that already. */
   rollBack(): void {
-    if (this.db.inTransaction) this.exec('rollback');
+    if (this.db.isTransaction) this.exec('rollback');
   }
 
   /** Runs a statement and returns the number of changed rows. */
   run(sql: string, ...values: unknown[]): number {
-    if (this.lastRun?.sql !== sql) this.lastRun = { sql, statement: this.db.prepare(sql) };
-    return this.lastRun.statement.run(...values).changes;
+    return withSqliteCodes(() => {
+      if (this.lastRun?.sql !== sql) this.lastRun = { sql, statement: this.db.prepare(sql) };
+      return Number(this.lastRun.statement.run(...(values as SQLInputValue[])).changes);
+    });
   }
 
   get(sql: string, ...values: unknown[]): Row | undefined {
@@ -86,12 +85,16 @@ export class StoreFile {
   }
 
   all(sql: string, ...values: unknown[]): Row[] {
-    return this.db.prepare(sql).all(...values) as Row[];
+    return withSqliteCodes(() => this.db.prepare(sql).all(...(values as SQLInputValue[])));
   }
 
   /** Streams rows, for results that are too large to load at once. */
-  iterate(sql: string, ...values: unknown[]): Iterable<Row> {
-    return this.db.prepare(sql).iterate(...values) as Iterable<Row>;
+  *iterate(sql: string, ...values: unknown[]): Iterable<Row> {
+    try {
+      yield* this.db.prepare(sql).iterate(...(values as SQLInputValue[]));
+    } catch (error) {
+      throw nameSqliteError(error);
+    }
   }
 
   /** Like `migrate`, within a transaction that's already open. */

@@ -49,7 +49,7 @@ export function findDependentCells(
     ),
   );
   const dependents = new Set<StoredCell>();
-  for (let previousSize = -1; previousSize < dependents.size; ) {
+  for (let previousSize = -1; previousSize < dependents.size;) {
     previousSize = dependents.size;
     for (const { formulaSheet, cell, inputs } of pending) {
       if (!inputs.some((input) => dirty.overlaps(input))) continue;

@@ -54,9 +54,7 @@ export function decodeAs({ decoder }: CodePage, bytes: Uint8Array): string | nul
       .toString('latin1')
       .replace(/[\x80-\xff]/g, (char) => decoder.upperHalf[char.charCodeAt(0) - 128]!);
   try {
-    const reader = new TextDecoder(decoder.label, { fatal: true });
-    // Without `stream`, Node 20 decodes Windows-1252 as Latin-1, which lacks Š, œ and ’.
-    return reader.decode(bytes, { stream: true }) + reader.decode();
+    return new TextDecoder(decoder.label, { fatal: true }).decode(bytes);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ERR_ENCODING_INVALID_ENCODED_DATA') return null;
     const fix = 'Install Node.js from nodejs.org, which supports all code pages.';

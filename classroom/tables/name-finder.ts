@@ -1,5 +1,3 @@
-import { addToGroup } from '../../platform/index.ts';
-
 /** Returns everyone who matches a name: no one, one person, or several if it's ambiguous. */
 export type NameFinder<T> = (name: string) => readonly T[];
 
@@ -17,7 +15,7 @@ export function createNameFinder<T>(
     const byKey = new Map<string, T[]>();
     for (const { person, names } of all) {
       for (const key of new Set(names.map(normalize))) {
-        if (key !== '') addToGroup(byKey, key, person);
+        if (key !== '') byKey.getOrInsert(key, []).push(person);
       }
     }
     return { normalize, byKey };

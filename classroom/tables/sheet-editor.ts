@@ -1,5 +1,4 @@
 import { zipSync } from 'fflate';
-import { addToGroup } from '../../platform/index.ts';
 import { contains, formatAddress, parseRange, type Range } from './cell-references.ts';
 import { type CellStyle, parseStyles } from './cell-styles.ts';
 import { findDependentCells } from './dependent-cells.ts';
@@ -43,7 +42,7 @@ export class SheetEditor {
       .filter((f) => attribute(f, 't') === 'array')
       .map(toRange);
     this.#styles = parseStyles(readLinkedPart(workbook.parts, workbook.main.path, 'styles'));
-    for (const cell of sheet.cells) addToGroup(this.#rows, cell.row, cell);
+    for (const cell of sheet.cells) this.#rows.getOrInsert(cell.row, []).push(cell);
   }
 
   describe(row: number, column: number): CellInfo {

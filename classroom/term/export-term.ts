@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { createDefaultAssignment } from '../assignment/assignment.ts';
 import { getExtensionDays } from '../assignment/late-policy.ts';
 import { extensionColumn } from '../assignment/vocabulary.ts';
@@ -37,7 +36,7 @@ export async function exportTerm(
 
 /** Matching a table needs distinct ids, but a student may have taken over that of one who left. */
 export function withUniqueIds(term: Term): Term {
-  const byId = groupBy(term.rows, ({ learner }) => learner.id);
+  const byId = Map.groupBy(term.rows, ({ learner }) => learner.id);
   const rows = term.rows.map((row) => {
     const { id } = row.learner;
     if (byId.get(id)!.length === 1) return row;

@@ -1,7 +1,6 @@
 // Decides whose mark each row of a table is. A gradebook's columns each hold one kind of
 // identifier, which `findRows` relies on. A table that was typed by hand can name each student in
 // another way, so the remaining rows are read like the student in a command.
-import { addToGroup } from '../../platform/index.ts';
 import { formatLearnerName } from '../assignment/learner-name.ts';
 import { findRows, noStudentsError } from '../export/lms-table/find-rows.ts';
 import { fitsLearner, listMatchingLearners, suggestLearners } from '../matching/resolve-learner.ts';
@@ -35,7 +34,8 @@ export function findMarkOwners(
   const found = findRows(students, table, markColumn);
   const candidates = new Map<number, Student[]>();
   for (const student of students) {
-    for (const row of found.rows.get(student.id) ?? []) addToGroup(candidates, row, student);
+    for (const row of found.rows.get(student.id) ?? [])
+      candidates.getOrInsert(row, []).push(student);
   }
   const labeled = listLabeledColumns(table);
   const columns = [...new Set(found.rows.size > 0 ? found.columns : labeled)];

@@ -24,14 +24,7 @@ export interface TermRules {
  * from the week for no known reason. `ahead`: the week hasn't been graded yet.
  */
 export type WeekStatus =
-  | 'graded'
-  | 'not-submitted'
-  | 'excused'
-  | 'not-joined'
-  | 'left'
-  | 'ungraded'
-  | 'unknown'
-  | 'ahead';
+  'graded' | 'not-submitted' | 'excused' | 'not-joined' | 'left' | 'ungraded' | 'unknown' | 'ahead';
 
 /** One student's result for one week. */
 export interface TermCell {

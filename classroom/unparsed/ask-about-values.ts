@@ -2,7 +2,6 @@
 // roster column. Each one is tried with every plausible meaning (an extension, a submission time,
 // an excuse), and the teacher is only asked if one of them would change the grade. Values with the
 // same `subject` (column or field) share one question.
-import { groupBy } from '../../platform/index.ts';
 import { type Answers, abbreviate } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { type Meaning, meanings } from '../assignment/meanings.ts';
@@ -53,7 +52,7 @@ export function askAboutValues(submissions: ClassSubmissions, assignment: Assign
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const findings = dropRedundant(listFindings(submissions, assignment), submissions);
   for (const { value } of findings) recordUnfitAnswers(value, submissions.answers);
-  const issues = [...groupBy(findings, ({ value }) => value.subject)].flatMap(
+  const issues = [...Map.groupBy(findings, ({ value }) => value.subject)].flatMap(
     ([subject, group]) => {
       const choices = Object.fromEntries(
         [...new Set(group.flatMap(({ offers }) => offers)), 'ignore' as const].map((meaning) => {
@@ -102,7 +101,7 @@ function listFindings(submissions: ClassSubmissions, assignment: Assignment): Va
   const learners = submissions.learners.filter(({ inRoster }) => inRoster || !hasRoster);
   const submitterIds = new Set(learners.flatMap((one) => (one.attempts[0] ? one.person.id : [])));
   const byId = new Map(submissions.learners.map((learner) => [learner.person.id, learner]));
-  return [...groupBy(unparsed, ({ subject }) => subject)].flatMap(([subject, values]) => {
+  return [...Map.groupBy(unparsed, ({ subject }) => subject)].flatMap(([subject, values]) => {
     const column = profileColumn(values, submitterIds, learners.length);
     // Once the teacher has said that a column holds times, treat its unexplained values as if its
     // header said so.

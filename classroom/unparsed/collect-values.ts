@@ -5,7 +5,6 @@
 // student's work.
 
 import { basename } from 'node:path';
-import { groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { getExtendedDueMs } from '../assignment/late-policy.ts';
@@ -69,7 +68,7 @@ export function collectValues(
   return [
     ...collectRosterValues(learners, search, assignment),
     ...keepLatest(looseFiles.flatMap((file) => readLooseFile(file, context))),
-    ...[...groupBy(inSubmissions, ({ subject }) => subject).values()].flatMap((values) =>
+    ...[...Map.groupBy(inSubmissions, ({ subject }) => subject).values()].flatMap((values) =>
       separateReceipts(values, learners),
     ),
   ];
@@ -107,7 +106,7 @@ export function collectRosterValues(
         .filter((one) => one !== person.id),
     })),
   );
-  const byText = groupBy(cells, ({ subject, text }) => `${subject}\n${text}`);
+  const byText = Map.groupBy(cells, ({ subject, text }) => `${subject}\n${text}`);
   const notes = learners.flatMap(({ person }) =>
     (person.rosterNotes ?? []).map(({ kind, column = '', text, isShared }) => ({
       ...create(person, noteSubjects[kind], column, text),
@@ -161,7 +160,7 @@ function readLooseFile({ name, text }: SideFile, context: Context): UnparsedValu
   const content = parseContent('', label, context);
   // A platform's list of submissions also has a row for each student who submitted nothing.
   const listsSubmissions = !isNotes && recognized.size > 0 && !mentions(label, 'noGrade');
-  const rows = [...groupBy(fields, rowOf)].flatMap(([row, cells]) => {
+  const rows = [...Map.groupBy(fields, rowOf)].flatMap(([row, cells]) => {
     const ids = inRow(row);
     const isEmptyRow = (id: string) =>
       listsSubmissions &&
@@ -307,7 +306,7 @@ function separateReceipts(
   const isRepeated = (subset: UnparsedValue[]) =>
     isInMost(subset) &&
     count(subset) >= Math.max(2, Math.min(submitterCount, thresholds.sparseCount + 1));
-  const byText = [...groupBy(values, ({ text }) => text).values()];
+  const byText = [...Map.groupBy(values, ({ text }) => text).values()];
   if (notesFilePattern.test(values[0]!.source))
     return byText.filter((group) => !isRepeated(group)).flat();
   if (byText.length === 1 && values[0]!.late === undefined && isRepeated(values)) return [];

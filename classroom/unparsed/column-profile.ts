@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { isBlankValue, isNoGroup } from '../assignment/roster-cells.ts';
 import { thresholds } from '../discovery/thresholds.ts';
 import type { UnparsedValue } from '../discovery/unparsed-value.ts';
@@ -39,7 +38,7 @@ export function profileColumn(
   const withWork = (subset: readonly UnparsedValue[]) =>
     subset.filter((one) => submitterIds.has(one.learner));
   const filled = values.filter(({ text }) => !isBlankValue(text));
-  const shared = [...groupBy(values, ({ text }) => text).values()].filter(
+  const shared = [...Map.groupBy(values, ({ text }) => text).values()].filter(
     (group) => group.length > 1,
   );
   const teams = shared.filter(([first]) => !isNoGroup(first!.text));

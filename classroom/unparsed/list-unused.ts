@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { isBlankValue } from '../assignment/roster-cells.ts';
 import { formatNameList } from '../common/format-name-list.ts';
@@ -30,7 +29,7 @@ export function listUnused(
       ([name, kind]) =>
         !isExpectedFile(name) && !settled.has(kind) && !settled.has(toNamePattern(name)),
     );
-    return [...groupBy(unused, ([, kind]) => kind)].map(([kind, { length }]) =>
+    return [...Map.groupBy(unused, ([, kind]) => kind)].map(([kind, { length }]) =>
       length > 1 ? `${kind} (${length})` : kind,
     );
   };

@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import type { Answers } from '../assignment/answers.ts';
 import { NameSearch } from '../assignment/name-search.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
@@ -33,7 +32,7 @@ export function listRelevantColumns(
   const cells = collectRosterValues(learners, new NameSearch(learners), assignment).filter(
     ({ noteKind }) => !noteKind,
   );
-  const columns = [...groupBy(cells, ({ subject }) => subject)];
+  const columns = [...Map.groupBy(cells, ({ subject }) => subject)];
   const select = (test: (values: readonly UnparsedValue[]) => boolean) =>
     columns.filter(([, values]) => test(values)).map(([subject]) => subject);
   const doubtful = select(

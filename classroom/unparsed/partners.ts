@@ -3,7 +3,6 @@
 
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { addToGroup } from '../../platform/index.ts';
 import { decodeText, scanTokens } from '../../text/index.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { splitWords } from '../assignment/find-mentions.ts';
@@ -124,7 +123,7 @@ function listTeams({ name, text }: SideFile): (readonly string[])[][] {
     // In JSON, the first two contexts are the key and the object's own values.
     const row = contexts[contexts.length > 2 ? 2 : 0] ?? [];
     if (row.length < 50) teams.set(row, [row]);
-    if (getColumnKind(label) === 'group') addToGroup(teams, value, row);
+    if (getColumnKind(label) === 'group') teams.getOrInsert(value, []).push(row);
   }
   return [...teams.values()];
 }

@@ -95,7 +95,7 @@ export class SimulatedBackend<M extends Machine> implements Backend {
   ): Promise<ResponseOf<K>[]> {
     const sent = this.#assignIds(requests);
     const allResponses: CoreResponse[] = [];
-    for (let pending = sent; pending.length > 0; ) {
+    for (let pending = sent; pending.length > 0;) {
       const { responses: batch, seated = [] } = await this.#roundTrip(pending, []);
       allResponses.push(...batch);
       pending = sent.filter(({ id }) => seated.includes(id));
@@ -112,7 +112,7 @@ export class SimulatedBackend<M extends Machine> implements Backend {
 
   /** Advances the clock while all components keep running. */
   async advance(seconds: number): Promise<void> {
-    for (const end = this.#now + seconds * 1000; this.#now < end; )
+    for (const end = this.#now + seconds * 1000; this.#now < end;)
       await this.#tick(end - this.#now);
   }
 

@@ -38,8 +38,7 @@ export interface DaemonOptions {
 
 /** The daemon's reply. */
 export type DaemonStartResult =
-  | { readonly running: RunningRecord; readonly remarks: readonly string[] }
-  | SerializedStartError;
+  { readonly running: RunningRecord; readonly remarks: readonly string[] } | SerializedStartError;
 
 type Hooks = Pick<OpenClusterOptions, 'grade'>;
 type StartOptions = DaemonOptions & Hooks & Pick<OpenClusterOptions, 'candidates'>;
@@ -199,7 +198,7 @@ export function runDaemon(hooks: Hooks): void {
       ).catch(serializeStartError);
       process.send!(result, () => {
         // The parent may have been killed. The cluster keeps running regardless.
-        if (process.connected) process.disconnect();
+        if (process.connected) process.disconnect!();
         if ('problem' in result) process.exit(0);
       });
     });

@@ -42,7 +42,7 @@ export async function stopCluster(
 }
 
 async function exitsWithin(timeoutMs: number, { isAlive }: LockHolder): Promise<boolean> {
-  for (const deadline = performance.now() + timeoutMs; performance.now() < deadline; ) {
+  for (const deadline = performance.now() + timeoutMs; performance.now() < deadline;) {
     if (!isAlive()) return true;
     await sleep(20);
   }

@@ -27,7 +27,7 @@ export function readWire(bytes: Uint8Array): WireField[] {
 /** Splits a packed repeated field into its varints. Throws RangeError if it's malformed. */
 export function readPacked(bytes: Uint8Array): bigint[] {
   const values: bigint[] = [];
-  for (const reader = new Reader(bytes); !reader.atEnd; ) values.push(reader.varint());
+  for (const reader = new Reader(bytes); !reader.atEnd;) values.push(reader.varint());
   return values;
 }
 

@@ -15,7 +15,7 @@ const loopHeads: Readonly<Record<string, readonly string[]>> = {
  */
 export function findLoopBodies(root: Node): number[] {
   const offsets: number[] = [];
-  for (const cursor = root.cursor(); cursor.next(); ) {
+  for (const cursor = root.cursor(); cursor.next();) {
     if (cursor.type.isError) return [];
     const head = loopHeads[cursor.name]?.map((name) => cursor.node.getChild(name)).find(Boolean);
     if (head) offsets.push(head.to);

@@ -188,7 +188,7 @@ function generateRuntime(reference: string, names: readonly string[]): string {
  */
 function flatten(code: string, top: Node): string {
   const chars = code.replaceAll('\n', ' ').split('');
-  for (const cursor = top.cursor(); cursor.next(); ) {
+  for (const cursor = top.cursor(); cursor.next();) {
     const { name, from, to } = cursor;
     if (name.endsWith('Comment')) chars.fill(' ', from, to);
     if (name === 'TemplateString') {

@@ -85,7 +85,7 @@ export class Channel {
    */
   request(message: string, host: QueryHost): ReceivedFrame<Reply> {
     try {
-      for (let next = message; ; ) {
+      for (let next = message; ;) {
         const { frame, text } = this.exchange(next, host);
         if (!('queryType' in frame)) return { frame: parseReply(frame), text };
         next = handleQuery(frame, text, host);

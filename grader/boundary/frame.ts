@@ -67,7 +67,7 @@ export class FrameStream {
   private writeFrame(frame: Buffer, length: number): void {
     frame.writeUInt32BE(length, 0);
     const totalBytes = headerBytes + length;
-    for (let sent = 0; sent < totalBytes; ) {
+    for (let sent = 0; sent < totalBytes;) {
       try {
         sent += writeSync(this.descriptors.write, frame, sent, totalBytes - sent);
       } catch (error) {

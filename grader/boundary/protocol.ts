@@ -9,9 +9,7 @@ import type { Wire } from './wire.ts';
  * result of an earlier step in the same batch.
  */
 export type Target =
-  | { readonly export: string }
-  | { readonly ref: number }
-  | { readonly step: number };
+  { readonly export: string } | { readonly ref: number } | { readonly step: number };
 
 /** A single operation on the learner's code. */
 export type Step =

@@ -33,9 +33,8 @@ export function serveFiles(frames: FrameStream, compileInRealm: RealmCompiler): 
 }
 
 function serveInRealm(program: Script, frames: FrameStream, compileInRealm: RealmCompiler): void {
-  // Without DONT_CONTEXTIFY, as on Node 22.0 to 22.7, every access to a global is a hundred times
-  // slower.
-  const realm = createContext(constants?.DONT_CONTEXTIFY as unknown as undefined);
+  // Otherwise, every access to a global is a hundred times slower.
+  const realm = createContext(constants.DONT_CONTEXTIFY);
   const serve = program.runInContext(realm) as (outside: RealmHost) => void;
   serve({
     functions: hostFunctions,

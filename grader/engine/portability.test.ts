@@ -3,7 +3,6 @@
 import { afterAll, expect, it } from 'vitest';
 import { portableExpressions } from '../boundary/realm/testing/built-ins.ts';
 import { SandboxPool } from '../sandbox/sandbox-pool.ts';
-import { blameOldNode } from '../verdict/newer-node.ts';
 import { Grader } from './grader.ts';
 import { notebook, readReferenceSource } from './testing/exercises.ts';
 import { Workspace } from './testing/workspace.ts';
@@ -25,7 +24,7 @@ async function getOutput(code: string): Promise<string | undefined> {
   return (await gradeWith(`${code}; throw new Error('enough');`)).problem?.output;
 }
 
-it('passes a file that uses language features added in Node 24', async () => {
+it('passes a file that uses recent syntax', async () => {
   const code = `let closed = false;
     { using _ = { [Symbol.dispose]() { closed = true; } }; }
     const { odd } = Object.groupBy(new Set([1]).union(new Set([3])).values().map((n) => n), () => 'odd');
@@ -39,33 +38,16 @@ it('passes a file that uses every newer feature that the type checker accepts', 
 });
 
 it.each([
-  [22, 'JSON.rawJSON("1")'],
-  [22, 'new ArrayBuffer(1).transfer()'],
-  [24, '/(?i:a)b/.test("Ab")'],
-  [24, '/(?<n>a)|(?<n>b)/.test("b")'],
-  [24, 'new DisposableStack().dispose()'],
-  [24, 'new Float16Array(1).fill(1)'],
-  [26, 'new Uint8Array(1).toHex()'],
-  [26, 'Temporal.Duration.from("PT1S")'],
-])(
-  'passes on Node %i and later, and is not gradable on older versions: %s',
-  async (since, code) => {
-    const { status, problem } = await gradeWith(code);
-    if (Number.parseInt(process.versions.node, 10) >= since) return expect(status).toBe('passed');
-    expect(status).toBe('not-gradable');
-    expect(problem?.message).toContain(
-      `requires Node ${since}, but it was graded on Node ${process.versions.node}`,
-    );
-  },
-);
-
-it('blames an old Node only if it lacks the feature and the file fails', async () => {
-  const failed = await gradeWith('// Temporal.Now.instant()\nthrow new Error("(?:a)");');
-  expect(failed.status).toBe('failed');
-  const code = ['Temporal.Now.instant()'];
-  expect(blameOldNode(failed, code, '24.0.0').status).toBe('not-gradable');
-  expect(blameOldNode(failed, code, '26.0.0').status).toBe('failed');
-  expect(blameOldNode({ ...failed, status: 'passed' }, code, '24.0.0').status).toBe('passed');
+  'JSON.rawJSON("1")',
+  'new ArrayBuffer(1).transfer()',
+  '/(?i:a)b/.test("Ab")',
+  '/(?<n>a)|(?<n>b)/.test("b")',
+  'new DisposableStack().dispose()',
+  'new Float16Array(1).fill(1)',
+  'new Uint8Array(1).toHex()',
+  'Temporal.Duration.from("PT1S")',
+])('passes a file that uses a rare feature: %s', async (code) => {
+  expect(await gradeWith(code)).toMatchObject({ status: 'passed', problem: null });
 });
 
 it.each([

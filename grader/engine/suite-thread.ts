@@ -32,7 +32,7 @@ export class SuiteThread {
     readonly status: ThreadStatus,
   ) {
     worker.on('message', (message: ThreadEvent | ThreadRequest) => void this.receive(message));
-    worker.on('error', (error) => this.reportBroken(error.stack ?? String(error)));
+    worker.on('error', (error: Error) => this.reportBroken(error.stack ?? String(error)));
     worker.on('exit', () => this.reportBroken('the suite thread exited'));
     worker.unref();
   }

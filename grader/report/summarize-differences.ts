@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import type { Difference, TestResult } from '../verdict/record.ts';
 import { withReadablePath } from './readable-path.ts';
 
@@ -34,7 +33,9 @@ function inlineIfShort(value: string | null): string | null {
  * their paths.
  */
 function mergeDifferences(differences: readonly Difference[]): Difference[] {
-  const byValues = groupBy(differences, (each) => JSON.stringify([each.expected, each.received]));
+  const byValues = Map.groupBy(differences, (each) =>
+    JSON.stringify([each.expected, each.received]),
+  );
   return Array.from(byValues.values(), (same) => ({
     ...same[0]!,
     at: same.map(({ at }) => at).join(', '),

@@ -80,7 +80,7 @@ describe.runIf(hasBubblewrap)('a process inside bubblewrap', () => {
     expect(runInBubblewrap(routes)).toBe(1);
   });
 
-  it('can allocate just under 1 GiB outside the heap, on every Node version', () => {
+  it('can allocate just under 1 GiB outside the heap', () => {
     const bomb =
       'const kept = []; code(() => { while (kept.length < 40) kept.push(Buffer.allocUnsafeSlow(64 * 2 ** 20)); }); return kept.length * 64;';
     const megabytes = runInBubblewrap(bomb);

@@ -5,7 +5,7 @@ import type { StdioOptions } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { findOnPath, getHardLimit, hasSetpriv, isRoot, nextSandboxUid } from './host.ts';
 import { getLibraryMounts } from './libraries.ts';
-import { getCodeRangeMb, getNodeFlags, getPermissionFlags } from './node-flags.ts';
+import { codeRangeMb, getNodeFlags, getPermissionFlags } from './node-flags.ts';
 
 /**
  * How well the learner's code is isolated, strongest first: in bubblewrap, as a separate
@@ -97,7 +97,7 @@ export function buildSandboxCommand({
   // A second thread serves the debuggers.
   const limited = buildLimitCommand(cpuSeconds, debuggers ? 2 : 1);
   const flags = (file: string) => [
-    ...(debuggers ? [] : getPermissionFlags(file, process.versions.node)),
+    ...(debuggers ? [] : getPermissionFlags(file)),
     ...getNodeFlags(heapMb),
   ];
   const programArgs = debuggers ? [debuggers] : [];
@@ -146,7 +146,7 @@ export function buildLimitCommand(
 
 /** Returns the memory that a sandbox may use. */
 export function getDataBytes(isolates = 1): number {
-  return (dataMb + isolates * getCodeRangeMb()) * 2 ** 20;
+  return (dataMb + isolates * codeRangeMb) * 2 ** 20;
 }
 
 /** Before 0.8, as on Ubuntu 22.04, bubblewrap has no option to forbid nested user namespaces. */

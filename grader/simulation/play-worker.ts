@@ -18,7 +18,7 @@ export class PlayWorker {
 
   private constructor() {
     this.worker.on('message', (message) => this.onMessage?.(message));
-    this.worker.on('error', (error) => {
+    this.worker.on('error', (error: Error) => {
       this.hasExited = true;
       this.onMessage?.({ type: 'error', message: error.stack ?? String(error) });
     });

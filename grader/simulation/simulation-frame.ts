@@ -14,8 +14,7 @@ import { t } from '../../text/messages.ts';
 
 /** A user action: advance one step, or pick a choice. */
 export type SimulationInput =
-  | { readonly do: 'step' }
-  | { readonly do: 'choose'; readonly id: string };
+  { readonly do: 'step' } | { readonly do: 'choose'; readonly id: string };
 
 /**
  * One frame of a simulation, an interactive text animation that is driven by exercise code. It's

@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { decodeText } from '../../text/index.ts';
 import { SubmissionProblem } from '../engine/submission/submission-problem.ts';
 import { maxFileBytes } from '../max-file-size.ts';
@@ -74,7 +73,8 @@ export class SourceTree {
 
   private findEntries(dir: string, name: string): readonly DirectoryEntry[] {
     const entries =
-      this.directories.get(dir) ?? groupBy(this.source.list(dir), (each) => foldName(each.name));
+      this.directories.get(dir) ??
+      Map.groupBy(this.source.list(dir), (each) => foldName(each.name));
     this.directories.set(dir, entries);
     return entries.get(foldName(name)) ?? [];
   }

@@ -16,7 +16,6 @@ const submission = {
   hash: 'h',
   locate: () => ({ file: 'a\u001b.ts', line: 1, column: 2 }),
   quote: () => 'throw it;',
-  listCode: () => [],
 };
 
 function test(

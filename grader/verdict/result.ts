@@ -5,7 +5,6 @@ import { maxOutputChars } from '../boundary/wire.ts';
 import { courseVersion } from '../course-version.ts';
 import { overflowPattern } from '../engine/submission/stack-frames.ts';
 import type { RawProblem, RawRun, RawTest } from '../engine/thread/raw-run.ts';
-import { blameOldNode } from './newer-node.ts';
 import type { Difference, ResultRecord, SourceLocation, TestResult } from './record.ts';
 import { computeGroupPoints } from './rules/group-points.ts';
 import { isGraderFailure } from './rules/test-state.ts';
@@ -42,7 +41,6 @@ interface LocatableSubmission {
   readonly hash: string;
   locate(stack: string | null): SourceLocation | null;
   quote(location: SourceLocation): string;
-  listCode(): readonly string[];
 }
 
 /**
@@ -82,7 +80,7 @@ export function createResultRecord(info: GradingInfo, outcome: GradingOutcome): 
   const status = getStatus(tests, run.problem);
   const at = submission.locate(run.problem?.stack ?? null);
   const groups = computeGroupPoints(info.exercise.points, isGraderFailure({ status }) ? [] : tests);
-  const record = {
+  return {
     ...base,
     status,
     problem: run.problem && sanitizeProblem({ ...run.problem, at, ...quoteAt(at, submission) }),
@@ -92,7 +90,6 @@ export function createResultRecord(info: GradingInfo, outcome: GradingOutcome): 
     points: groups.reduce((sum, { earned }) => sum + earned, 0),
     groups,
   };
-  return blameOldNode(record, submission.listCode());
 }
 
 /** Returns the fields that don't depend on the outcome, defaulting to a failed record. */

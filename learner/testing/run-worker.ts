@@ -25,13 +25,13 @@ export interface WorkerTask {
 
 let bundle = '';
 
-/** Bundles the worker once per test file, because Node 20 can't run TypeScript. */
+/** Bundles the worker once per test file, because `nobody` may be unable to read the clone. */
 export function prepareWorker(): void {
   beforeAll(() => {
     const dir = realpathSync(mkdtempSync(join(tmpdir(), 'course-worker-')));
     chmodSync(dir, 0o755);
     bundle = join(dir, 'worker.cjs');
-    // Saving a version needs the course's version, and `nobody` may be unable to read the clone.
+    // Saving a version needs the course's version.
     mkdirSync(join(dir, 'lessons'));
     writeFileSync(join(dir, 'package.json'), '{ "version": "1.0.0" }');
     buildSync({
@@ -43,7 +43,7 @@ export function prepareWorker(): void {
       target: 'node26',
       define: { 'import.meta.url': JSON.stringify(pathToFileURL(bundle).href) },
       // Reachable through the layers' indexes, but unused here and impossible to bundle.
-      external: ['@stryker-mutator/instrumenter', '@dodona/dolos-lib', 'libsql', 'esbuild'],
+      external: ['@stryker-mutator/instrumenter', '@dodona/dolos-lib', 'esbuild'],
       logLevel: 'error',
     });
   });

@@ -43,7 +43,7 @@ function hashFile(path: string): string {
   const chunk = Buffer.alloc(chunkBytes);
   const fd = openSync(path, 'r');
   try {
-    for (let length = readSync(fd, chunk, 0, chunkBytes, null); length > 0; ) {
+    for (let length = readSync(fd, chunk, 0, chunkBytes, null); length > 0;) {
       hash.update(chunk.subarray(0, length));
       length = readSync(fd, chunk, 0, chunkBytes, null);
     }

@@ -5,7 +5,6 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import type { Sources } from '../../grader/index.ts';
-import { groupBy } from '../../platform/index.ts';
 import { replaceFile } from '../disk/replace-file.ts';
 import { tryList, tryParseJson, tryRead } from '../disk/try-read.ts';
 import { statePath } from '../state-path.ts';
@@ -123,7 +122,7 @@ function importBackups(backups: string, journal: readonly Replacement[], dir: st
 /** The old journal has no times, so its positions serve as times, earlier than any real one. */
 function importJournal(backups: string, replacements: readonly Replacement[], dir: string): void {
   const journal = openJournal(dir);
-  const batches = [...groupBy(replacements, (each) => each.batch ?? each).values()];
+  const batches = [...Map.groupBy(replacements, (each) => each.batch ?? each).values()];
   const lastDone = batches.findLastIndex(([first]) => first!.undone === undefined);
   for (const [index, batch] of batches.entries()) {
     const { exercise, reason, undone } = batch[0]!;

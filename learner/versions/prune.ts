@@ -1,4 +1,3 @@
-import { groupBy } from '../../platform/index.ts';
 import { getVersionId, type Log, type Named, type VersionEntry } from './log.ts';
 
 /** The limits for an exercise's drafts: the versions that never passed and were never replaced. */
@@ -17,7 +16,9 @@ type Entry = Named<VersionEntry>;
  */
 export function listPrunable(log: Log<VersionEntry>): string[] {
   const entries = log.read();
-  const versions = [...groupBy(entries.toReversed(), ({ files }) => getVersionId(files)).values()];
+  const versions = [
+    ...Map.groupBy(entries.toReversed(), ({ files }) => getVersionId(files)).values(),
+  ];
   const fragments = versions.filter(
     (version, index) =>
       isFragment(version, versions[index - 1]) && !isBestSoFar(version, versions.slice(index + 1)),
@@ -74,6 +75,6 @@ function selectExpired(drafts: readonly Entry[][]): Entry[][] {
 
 /** Takes a version's entries, newest first, and returns the oldest and the newest of each kind. */
 function selectTelling(entries: readonly Entry[]): Entry[] {
-  const kinds = groupBy(entries, ({ event, score }) => `${event} ${score?.passed}`);
+  const kinds = Map.groupBy(entries, ({ event, score }) => `${event} ${score?.passed}`);
   return [entries.at(-1)!, ...[...kinds.values()].map((group) => group[0]!)];
 }

@@ -6,7 +6,7 @@ import {
   type ResultRecord,
   readSources,
 } from '../../grader/index.ts';
-import { groupBy, UsageError } from '../../platform/index.ts';
+import { UsageError } from '../../platform/index.ts';
 import { t } from '../../text/messages.ts';
 import { withStateLock } from '../disk/state-lock.ts';
 import { syncMirror } from '../mirror/sync-mirror.ts';
@@ -59,7 +59,7 @@ export function listVersions(workspace: Workspace, exercise: ExerciseRef): Versi
   const isWork = ({ score, files }: Version): boolean =>
     score !== undefined ||
     !isStub(workspace, exercise, toCode(log.readFiles(files)?.get(exercise.file)).toString());
-  return [...groupBy(log.read(), ({ files }) => getVersionId(files))]
+  return [...Map.groupBy(log.read(), ({ files }) => getVersionId(files))]
     .map(([id, entries]) => toVersion(id, entries))
     .filter(isWork)
     .sort((a, b) => b.seenAt - a.seenAt);

@@ -73,11 +73,7 @@ export interface ErrorEvent {
  * Upstream: apimachinery pkg/watch/watch.go and the API concepts page, "Efficient detection of changes".
  */
 export type WatchEvent<T extends KubernetesObject = KubernetesObject> =
-  | AddedEvent<T>
-  | ModifiedEvent<T>
-  | DeletedEvent<T>
-  | BookmarkEvent
-  | ErrorEvent;
+  AddedEvent<T> | ModifiedEvent<T> | DeletedEvent<T> | BookmarkEvent | ErrorEvent;
 
 /**
  * An open watch, which you poll by calling `drain`. No event is lost or duplicated, no matter how long you wait between

@@ -32,11 +32,7 @@ export interface NodeInfo {
 
 /** A cluster event that may make room for an unschedulable Pod. Upstream's ClusterEvent has more types. */
 export type SchedulingEvent =
-  | 'NodeAdd'
-  | 'NodeUpdate'
-  | 'NodeDelete'
-  | 'AssignedPodAdd'
-  | 'AssignedPodDelete';
+  'NodeAdd' | 'NodeUpdate' | 'NodeDelete' | 'AssignedPodAdd' | 'AssignedPodDelete';
 
 /**
  * A scheduler plugin: a named scheduling rule. `nodeInfos` holds all nodes as they were when the attempt began. Combines

@@ -31,7 +31,7 @@ it.skipIf(process.platform !== 'linux')(
   'converges to the desired state after minutes of creating, scaling, rolling out, killing and draining',
   async () => {
     const workload = new RandomWorkload(createTarget(workspace), Date.now());
-    for (const deadline = Date.now() + minutes * 60_000; Date.now() < deadline; ) {
+    for (const deadline = Date.now() + minutes * 60_000; Date.now() < deadline;) {
       await workload.step();
       await new Promise((resolve) => setTimeout(resolve, Math.random() * 2000));
     }

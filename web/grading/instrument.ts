@@ -10,7 +10,7 @@ type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
 export function instrument(compiled: MappedCode): MappedCode {
   const root = parser.parse(compiled.code).topNode;
   const nodes: SyntaxNode[] = [];
-  for (const cursor = root.cursor(); cursor.next(); ) nodes.push(cursor.node);
+  for (const cursor = root.cursor(); cursor.next();) nodes.push(cursor.node);
   if (nodes.some(({ type }) => type.isError)) return compiled;
   return insertText(compiled, [
     ...guardLoops(root),

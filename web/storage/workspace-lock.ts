@@ -49,7 +49,7 @@ async function waitForLock(showNotice: ShowNotice): Promise<void> {
     );
   };
   showNotice(t('The course is open in another tab.'), takeOver);
-  for (let isHeld = false; !isHeld; ) {
+  for (let isHeld = false; !isHeld;) {
     // When a third tab asks for the workspace, go to the back of the queue.
     const request = new AbortController();
     handovers.onmessage = () => request.abort();

@@ -61,12 +61,12 @@ export const loose = (what) => console.log(what, document, process);`;
   expect(check(text)).toEqual(installed);
 });
 
-it('accepts the features that work on every Node version, like the installed course', async () => {
+it('accepts the newer features that a workspace declares, like the installed course', async () => {
   const text = [...portableExpressions, '/[\\p{L}--b]/v'].join(';\n');
   expect([check(text), await checkInInstalledCourse(text)]).toEqual([[], []]);
 });
 
-it("rejects the features that don't, like the installed course", async () => {
+it('rejects the other features, like the installed course', async () => {
   const text = unportableExpressions.join(';\n');
   for (const errors of [check(text), await checkInInstalledCourse(text)])
     expect(errors.map((error) => Number.parseInt(error, 10))).toEqual(

@@ -72,7 +72,7 @@ export function guardLoop(): void {
 /** Keeps this worker busy until it has done `workMs` of work. */
 export function spin(workMs: number): WorkerResult {
   const measure = createWorkMeter(now, 1);
-  for (let doneMs = 0; doneMs < workMs; ) doneMs += measure(spinStepMs);
+  for (let doneMs = 0; doneMs < workMs;) doneMs += measure(spinStepMs);
   return { type: 'spun' };
 }
 

@@ -5,9 +5,9 @@ description: Installs every program that the tests need, and lets them run as ro
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v5
+    - uses: actions/setup-node@v7
       with:
-        node-version: 24
+        node-version: 26
         cache: npm
     # install-programs.sh gets the Kubernetes programs from conda-forge.
     - uses: mamba-org/setup-micromamba@v3

@@ -10,7 +10,6 @@ import {
 } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { groupBy } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { pluralize } from '../../../text/words.ts';
 import { describeSystemError } from '../../describe-system-error.ts';
@@ -128,7 +127,10 @@ function printScoringStubs({ rows }: Gradebook): void {
   const stubs = rows
     .flatMap(({ excused, cells }) => (excused ? [] : cells))
     .filter(({ isStub, earned, override, groups }) => isStub && earned && !override && !groups[0]);
-  const results = groupBy(stubs, ({ exercise, earned, of }) => `${exercise}: ${earned} of ${of}`);
+  const results = Map.groupBy(
+    stubs,
+    ({ exercise, earned, of }) => `${exercise}: ${earned} of ${of}`,
+  );
   printSection(
     'Unchanged stubs that earn points with your tests',
     [...results].map(([text, { length }]) => `${text} points, for ${pluralize(length, 'student')}`),

@@ -5,7 +5,6 @@ import {
   type Penalties,
   type Penalty,
 } from '../../../classroom/index.ts';
-import { groupBy } from '../../../platform/index.ts';
 import { escapeControlChars } from '../../../text/index.ts';
 import { pluralize } from '../../../text/words.ts';
 import { printWrapped } from './print-wrapped.ts';
@@ -57,7 +56,7 @@ function formatList(title: string, penalties: readonly Penalty[]): string[] {
   if (penalties.length === 0) return [];
   const learners = new Set(penalties.map(({ learner }) => learner.id)).size;
   const isShort = penalties.length <= maxFullList;
-  const groups = [...groupBy(penalties, ({ reason }) => reason)];
+  const groups = [...Map.groupBy(penalties, ({ reason }) => reason)];
   return [
     `\n${title} (${pluralize(learners, 'student')}):`,
     ...groups.flatMap(([reason, group]) => {

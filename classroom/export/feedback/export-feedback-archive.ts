@@ -1,4 +1,3 @@
-import { groupBy } from '../../../platform/index.ts';
 import { CommentedFiles } from '../../adjustments/commented-files.ts';
 import { ClassInputError } from '../../common/class-input-error.ts';
 import { type Gradebook, type GradebookRow, hasNoWork } from '../../gradebook/gradebook.ts';
@@ -111,7 +110,7 @@ function isUngraded(row: GradebookRow): boolean {
  * them some other way.
  */
 function describeUnreached(unreached: readonly GradebookRow[], plan: DeliveryPlan): string[] {
-  const byObstacle = groupBy(unreached, (row) => {
+  const byObstacle = Map.groupBy(unreached, (row) => {
     if (isUngraded(row)) return obstacles.ungraded;
     const hasDelivery = plan.deliveries.some(({ recipients }) => recipients.includes(row));
     return hasDelivery ? obstacles.team : plan.getObstacle(row);

@@ -1,4 +1,3 @@
-import { addToGroup, groupBy } from '../../../platform/index.ts';
 import type { Platform } from '../../assignment/account.ts';
 import { couldBeSamePerson } from '../../common/name-words.ts';
 import { listNameVariants } from '../../common/normalize.ts';
@@ -43,12 +42,13 @@ export function findMailboxes(
 ): Mailboxes {
   const rowsByEntry = new Map<string, GradebookRow[]>();
   for (const row of rows) {
-    for (const name of entryNames.get(row.learner.id) ?? []) addToGroup(rowsByEntry, name, row);
+    for (const name of entryNames.get(row.learner.id) ?? [])
+      rowsByEntry.getOrInsert(name, []).push(row);
   }
   const allUploads = readUploads(platform, [...rowsByEntry.keys()]);
   const mailboxes: Mailbox[] = [];
   const misnamed: GradebookRow[] = [];
-  for (const [account, uploads] of groupBy(allUploads, (upload) => upload.account)) {
+  for (const [account, uploads] of Map.groupBy(allUploads, (upload) => upload.account)) {
     const sharing = [...new Set(uploads.flatMap(({ entry }) => rowsByEntry.get(entry)!))];
     const recipients = chooseRecipients(uploads[0]!.name, sharing);
     if (recipients.length > 0) mailboxes.push({ account, uploads, recipients });

@@ -1,4 +1,3 @@
-import { addToGroup } from '../../../platform/index.ts';
 import { parseId, stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import { RosterIndex } from '../../assignment/roster-index.ts';
 import type { RosterLearner } from '../../assignment/roster-learner.ts';
@@ -68,7 +67,7 @@ export function findRows(
   const sections = findColumn(table.header, 'section');
   for (const [rowIndex, { cells }] of table.rows.entries()) {
     const { people, isSure } = matchRow(sources, rowIndex, cells[sections] ?? '');
-    for (const { id } of people) addToGroup(rows, id, rowIndex);
+    for (const { id } of people) rows.getOrInsert(id, []).push(rowIndex);
     const label = sources.findLast(({ texts }) => texts[rowIndex])?.texts[rowIndex];
     if (people.length === 0 && label) unknown.set(rowIndex, label);
     if (people.length > 0 && !isSure) ambiguous.add(rowIndex);

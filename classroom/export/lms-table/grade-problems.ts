@@ -1,4 +1,3 @@
-import { groupBy } from '../../../platform/index.ts';
 import { formatLearnerName } from '../../assignment/learner-name.ts';
 import type { Gradebook, GradebookRow } from '../../gradebook/gradebook.ts';
 import { roundPoints } from '../../gradebook/points.ts';
@@ -32,7 +31,7 @@ export function withProblems(
   result: ExportResult,
   problems: readonly GradeProblem[],
 ): ExportResult {
-  const remarks = [...groupBy(problems, ({ obstacle }) => obstacle)].flatMap(
+  const remarks = [...Map.groupBy(problems, ({ obstacle }) => obstacle)].flatMap(
     ([{ reason, fix }, group]) => [...formatSection(reason, group.map(formatProblem)), fix],
   );
   return {

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../platform/index.ts';
 import { stripParticipantPrefix } from '../../assignment/roster-cells.ts';
 import { ClassInputError } from '../../common/class-input-error.ts';
 import { formatNameList } from '../../common/format-name-list.ts';
@@ -70,7 +69,7 @@ export function matchLearners(
       ? byId.filter(([{ name }, student]) => !isSomeoneElse(name, student))
       : matchNames(students, listings);
   if (matches.length === 0) throw noMatchError(students, listings, table);
-  const byRow = groupBy(matches, ([, { row }]) => row);
+  const byRow = Map.groupBy(matches, ([, { row }]) => row);
   const taken = new Set(matches.map(([listing]) => listing));
   const free = listings.filter((listing) => !taken.has(listing));
   const findByName = createNameFinder(free, ({ name }) => [name]);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../platform/index.ts';
 import type { SubmissionEntry } from '../entry.ts';
 import { labelBlackboard } from './blackboard.ts';
 import { labelBrightspace } from './brightspace.ts';
@@ -57,7 +56,7 @@ export function labelEntries(
   context: LabelContext,
 ): EntryLabel[] {
   const labels = labelers.flatMap((label) => label(entries, context));
-  const byEntry = groupBy(labels, ({ entry }) => entry);
+  const byEntry = Map.groupBy(labels, ({ entry }) => entry);
   return entries.map((entry) => byEntry.get(entry)?.[0] ?? labelPlain(entry));
 }
 

@@ -94,7 +94,7 @@ export class Git {
     // If a damaged object stops git, the next request starts it again.
     this.#batches.delete(flag);
     input.write(`${ids.join('\n')}\n`);
-    for (let isDone = false; !isDone; ) isDone = receive((await output.next()).value);
+    for (let isDone = false; !isDone;) isDone = receive((await output.next()).value);
     this.#batches.set(flag, { input, output });
   }
 

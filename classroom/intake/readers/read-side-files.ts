@@ -1,6 +1,5 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { groupBy } from '../../../platform/index.ts';
 import { ClassInputError } from '../../common/class-input-error.ts';
 import { isForbidden, tolerate } from '../../common/file-errors.ts';
 import { readSheets, type Sheet } from '../../tables/workbook.ts';
@@ -61,7 +60,7 @@ async function readFile(path: string, name: string): Promise<SideFile[]> {
 function withComments({ text, annotations = [] }: Sheet): string {
   const comments = annotations.filter(({ kind }) => kind === 'comment');
   if (comments.length === 0) return text;
-  const byLine = groupBy(comments, ({ line }) => line);
+  const byLine = Map.groupBy(comments, ({ line }) => line);
   const lines = text.split('\n').map((row, index) => {
     const words = (byLine.get(index + 1) ?? []).map((comment) => comment.text).join(' ');
     return row && `${row},"${words.replace(/["\s]+/g, ' ')}"`;

@@ -15,7 +15,7 @@ if [ -f "${json[0]}" ] && [ ! -f "$source/assignment.json" ]; then
 fi
 apt-get update -qq
 apt-get install -y -qq curl ca-certificates util-linux
-curl -fsSL https://deb.nodesource.com/setup_24.x | bash -
+curl -fsSL https://deb.nodesource.com/setup_26.x | bash -
 apt-get install -y -qq nodejs
 npm install --prefix /opt/course "${tarballs[0]}"
 # Report a mistake in the assignment now, not when the first student submits.

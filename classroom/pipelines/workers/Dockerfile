@@ -1,7 +1,7 @@
 # A worker that grades the classes in a database until none are left. Put the course's tarball next to this file, then run:
 #   docker build -t course-worker .
 # Use the same tarball that you run `class grade` with, because a worker rejects classes from a different version.
-FROM node:24-slim
+FROM node:26-slim
 # bubblewrap sandboxes the students' code. tini forwards SIGTERM, so that a worker can release the jobs it hasn't graded.
 RUN apt-get update -qq \
  && apt-get install -y -qq --no-install-recommends bubblewrap tini \

@@ -1,7 +1,6 @@
 // Migrates a class from a release up to 0.12.0, which worked out authors anew in every run and
 // stored a team's change once for each member. Every grade, hold, comment and extension stays as it is.
 import * as v from 'valibot';
-import { groupBy } from '../../../platform/index.ts';
 import type { Owner } from '../../assignment/identity.ts';
 import { listOf, parseStored } from '../../common/stored-json.ts';
 import { identifyUpload, type LearnerHistory } from '../../times/upload-record.ts';
@@ -38,8 +37,8 @@ export async function addAuthors(database: Database): Promise<void> {
   const former = { teams: new FormerTeams(learners, recorded), learners, rules };
   const entries = new Map(possessions.map(({ id, relativePath }) => [id, relativePath]));
   const records = [...authors];
-  const uploads = { records, byEntry: groupBy(authors, ({ id }) => entries.get(id)!) };
-  const works = groupBy(await data.works(), ({ learner }) => learner);
+  const uploads = { records, byEntry: Map.groupBy(authors, ({ id }) => entries.get(id)!) };
+  const works = Map.groupBy(await data.works(), ({ learner }) => learner);
   for (const table of teamTables) {
     const stored = await readRows(database, table);
     const rows = convertChanges(stored, former, uploads);

@@ -1,6 +1,5 @@
 // Each copy of a class is migrated by itself. If their teams or uploads differed by then, the same
 // change ends up on different uploads, and different students are exempted from it.
-import { groupBy } from '../../../platform/index.ts';
 import { type Adjustment, type TeamTable, teamTables } from '../adjustments.ts';
 import type { Authorship } from '../authorship.ts';
 import { getChangeSubject } from '../current-changes.ts';
@@ -27,7 +26,7 @@ export function alignCopy(
   ids: ReadonlyMap<string, string>,
 ): Adjustment[] {
   const myChanges = mine.log.filter(isChange);
-  const known = groupBy(myChanges, hashRow);
+  const known = Map.groupBy(myChanges, hashRow);
   const moments = new Set(myChanges.map(getMoment));
   const targets = findTargets(mine, theirs, known, ids);
   const moved = new Set<string>();

@@ -1,6 +1,5 @@
 // Rewrites a table of points, comments or extensions, so that today's rules give every student what
 // 0.12.0's did. Each team's change becomes one row on an upload.
-import { groupBy } from '../../../platform/index.ts';
 import type { Adjustment, TeamTable } from '../adjustments.ts';
 import { type Authorship, createUploadId } from '../authorship.ts';
 import { getChangeSubject } from '../current-changes.ts';
@@ -43,7 +42,7 @@ export function convertChanges(
   const uploadIds = new Map(
     placed.flatMap(({ change, shares }) => shares.map((one) => [one, change.uploadId] as const)),
   );
-  const rivals = groupBy(listRivals(standing), ([one]) => hashRow(one.change));
+  const rivals = Map.groupBy(listRivals(standing), ([one]) => hashRow(one.change));
   return rows.map((row) => ({
     ...row,
     rivals: rivals.get(hashRow(row.change))?.flatMap(([, one]) => uploadIds.get(one) ?? []) ?? [],
@@ -70,14 +69,16 @@ class ChangePlacer {
   }
 
   placeAll(shares: readonly Share[]): PlacedRow[] {
-    const changes = groupBy(shares, (one) => (one.team ? hashRow(one.change) : one));
+    const changes = Map.groupBy(shares, (one) => (one.team ? hashRow(one.change) : one));
     return [...changes.values()].flatMap((copies) => {
       const held = copies.filter((one) => one.team && isHeld(one));
       const unknown = copies.filter(
         (one) => one.status === 'unknown' && this.#standing.has(one) && !isRemoval(one.change),
       );
       const rows = [
-        ...[...groupBy(held, identifyChange).values()].flatMap((same) => this.#place(same, copies)),
+        ...[...Map.groupBy(held, identifyChange).values()].flatMap((same) =>
+          this.#place(same, copies),
+        ),
         ...unknown.map((one) => this.#toRow([one], this.#getEmpty(one, this.#describeDoubt(one)))),
       ];
       // A change that no team has any more stays in its students' history, and is then undone.
@@ -94,7 +95,7 @@ class ChangePlacer {
     const dropouts = copies.map(({ learner }) => learner).filter((id) => !teams.has(id));
     const getTeam = ({ learner }: Share): FormerTeam =>
       teams.get(learner) ?? { name: '', members: [learner] };
-    return [...groupBy(held, (one) => getTeam(one).members[0]).values()].map((same) => {
+    return [...Map.groupBy(held, (one) => getTeam(one).members[0]).values()].map((same) => {
       const upload = describeTeam(getTeam(same[0]!), dropouts);
       return this.#toRow(same, this.#getEmpty(same[0]!, upload));
     });

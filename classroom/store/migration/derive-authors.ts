@@ -1,7 +1,6 @@
 // Releases up to 0.12.0 had no record of authors. An upload's authors are taken to be the students
 // who have it. The evidence isn't read again, because it might change a grade.
 import { basename } from 'node:path';
-import { groupBy } from '../../../platform/index.ts';
 import { joinTeamName } from '../../assignment/team-names.ts';
 import type { UploadRecord } from '../../times/upload-record.ts';
 import { type Authorship, createUploadId, getUploadPath } from '../authorship.ts';
@@ -31,7 +30,7 @@ const partnerSubject = /^names in hand-ins$|: names$/;
 /** Derives uploads for the releases that only recorded each student's last entry. */
 export function listUnrecorded(learners: readonly StoredLearner[]): Possession[] {
   const submitted = learners.filter(({ entry, tree }) => entry !== null && tree !== null);
-  const namesakes = groupBy(submitted, ({ entry }) => basename(entry!));
+  const namesakes = Map.groupBy(submitted, ({ entry }) => basename(entry!));
   return submitted.map(({ id: learner, entry, tree }) => {
     const name = basename(entry!);
     const isUnique = namesakes.get(name)!.every((one) => one.entry === entry);
@@ -57,7 +56,7 @@ export function deriveAuthors(
   const uploads = possessions
     .filter(({ origin }) => origin !== 'commit')
     .toSorted((a, b) => Number(a.origin === 'added') - Number(b.origin === 'added'));
-  const records = [...groupBy(uploads, ({ id }) => id).values()].map((same) =>
+  const records = [...Map.groupBy(uploads, ({ id }) => id).values()].map((same) =>
     toRecord(same, teams, hasPartners),
   );
   // Teams from a column's answer or from folders need no `--groups`, and the groups may be sections.

@@ -2,7 +2,6 @@
 // for each member, with the entries that the team held. This is a frozen copy, so it must not follow
 // changes to today's rules. All logs are oldest first.
 import { isDeepStrictEqual } from 'node:util';
-import { groupBy } from '../../../platform/index.ts';
 import type { GradingRules } from '../../assignment/grading-rules.ts';
 import { type Extension, getExtendedDueMs } from '../../assignment/late-policy.ts';
 import type { Adjustment, Override, TeamTable } from '../adjustments.ts';
@@ -45,7 +44,7 @@ export interface FormerClass {
 export function shareRows(stored: readonly FormerRow[], former: FormerClass): Share[] {
   const { teams } = former;
   const log = addEntries(stored, former);
-  const changes = groupBy(log, identifyChange);
+  const changes = Map.groupBy(log, identifyChange);
   return log.flatMap((row, index): Share[] => {
     const { change, team, entries } = row;
     const share = { ...row, index, learner: change.learner };
@@ -92,7 +91,7 @@ function listShortened(log: readonly FormerRow[], { learners, rules }: FormerCla
     row?.change.table === 'extensions' ? row.change.extension : null;
   const getDueMs = (extension: Extension | null): number =>
     getExtendedDueMs(rules.dueMs, extension, rules.timeZone) ?? 0;
-  const histories = groupBy(
+  const histories = Map.groupBy(
     log.filter(({ change, entries }) => change.table === 'extensions' && !entries),
     ({ change }) => change.learner,
   );
@@ -109,7 +108,7 @@ function listShortened(log: readonly FormerRow[], { learners, rules }: FormerCla
 /** Lists the shares that nothing has replaced. Removals are among them. */
 export function listStanding(shares: readonly Share[]): Share[] {
   const getKey = ({ learner, change }: Share): string => `${learner}\n${getChangeSubject(change)}`;
-  return [...groupBy(shares, getKey).values()].flatMap((same) => {
+  return [...Map.groupBy(shares, getKey).values()].flatMap((same) => {
     const { table } = same[0]!.change;
     // A former team's comment is about other code, even if that has the same line.
     if (table === 'comments') return same.filter(isHeld).slice(-1);
@@ -143,7 +142,7 @@ export function listRivals(standing: readonly Share[]): [Share, Share][] {
   const given = standing.filter(
     ({ team, change }) => team && change.table === 'overrides' && change.points !== null,
   );
-  const cells = groupBy(given, (share) => `${share.learner}\n${getPoints(share).exercise}`);
+  const cells = Map.groupBy(given, (share) => `${share.learner}\n${getPoints(share).exercise}`);
   return [...cells.values()].flatMap((cell) => {
     const isHidden = (share: Share): boolean =>
       cell.some((one) => one.index > share.index && !getPoints(one).group && covers(one, share));

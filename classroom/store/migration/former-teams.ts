@@ -1,7 +1,6 @@
 // What a team was in release 0.12.0, which had no record of authors. This is a frozen copy, so it
 // must not follow changes to today's rules.
 import { basename } from 'node:path';
-import { addToGroup, groupBy } from '../../../platform/index.ts';
 import type { UploadRecord } from '../../times/upload-record.ts';
 import type { StoredLearner } from '../parse-rows.ts';
 
@@ -33,7 +32,7 @@ export class FormerTeams {
   readonly #holders = new Map<string, string[]>();
 
   constructor(people: readonly Person[], uploads: ReadonlyMap<string, readonly Upload[]>) {
-    for (const team of groupBy(people, (person) => person.group || person).values())
+    for (const team of Map.groupBy(people, (person) => person.group || person).values())
       this.#set(team);
     for (const { id, entry: path } of people) {
       const recorded = uploads.get(id) ?? [];
@@ -47,12 +46,12 @@ export class FormerTeams {
     const entries = [...this.#uploads].flatMap(([id, own]) =>
       own.filter(({ origin }) => !origin).map(({ path }) => ({ id, path })),
     );
-    for (const sharers of groupBy(entries, ({ path }) => path).values()) {
+    for (const sharers of Map.groupBy(entries, ({ path }) => path).values()) {
       const team = [...new Set(sharers.flatMap(({ id }) => this.#members.get(id)!))];
       if (new Set(team.flatMap(({ group }) => group || [])).size <= 1) this.#set(team);
     }
     for (const { id } of people) {
-      for (const entry of this.listEntries(id)) addToGroup(this.#holders, entry, id);
+      for (const entry of this.listEntries(id)) this.#holders.getOrInsert(entry, []).push(id);
     }
   }
 

@@ -1,6 +1,5 @@
 // A row on an upload reaches all its authors, but a team's change used to skip some of them. These
 // steps take from each student what they didn't have, in the way that today's commands would.
-import { groupBy } from '../../../platform/index.ts';
 import type { Adjustment, TeamTable } from '../adjustments.ts';
 import type { Authorship } from '../authorship.ts';
 import { getChangeSubject, listCurrentChanges, listLastChanges } from '../current-changes.ts';
@@ -49,7 +48,7 @@ function addReplaces(
   teams: FormerTeams,
 ): Row[] {
   const authors = new Map(records.map(({ id, authors }) => [id, authors]));
-  const reached = groupBy(listCurrentChanges(rows, records), getKey);
+  const reached = Map.groupBy(listCurrentChanges(rows, records), getKey);
   const last = new Set(listLastChanges(rows));
   return rows.map((row) => {
     if (!row.uploadId || !last.has(row)) return row;
@@ -57,7 +56,7 @@ function addReplaces(
       .get(row.uploadId)!
       .filter((id) => teams.has(id))
       .flatMap((learner) => reached.get(getKey({ ...row, learner })) ?? []);
-    const replaces = [...groupBy(others, hashRow)]
+    const replaces = [...Map.groupBy(others, hashRow)]
       .filter(([, same]) => same.every((one) => one[position] < row[position] && !counts(one)))
       .map(([id]) => id);
     return replaces.length > 0 ? { ...row, replaces } : row;
@@ -92,7 +91,7 @@ function exemptStudents(
   const own = new Map(rows.filter(({ uploadId }) => !uploadId).map((row) => [getKey(row), row]));
   const revised = new Map<Row, Row>();
   const added: Row[] = [];
-  for (const [key, same] of groupBy(unwanted, getKey)) {
+  for (const [key, same] of Map.groupBy(unwanted, getKey)) {
     const replaces = same.map(hashRow);
     const last = own.get(key);
     if (last && (counts(last) || isRemoval(last))) revised.set(last, { ...last, replaces });

@@ -54,7 +54,4 @@ export interface ProxyConnection {
 
 /** An authorized connection from a client to a Pod or container. */
 export type PodConnection =
-  | LogConnection
-  | TerminalConnection
-  | PortForwardConnection
-  | ProxyConnection;
+  LogConnection | TerminalConnection | PortForwardConnection | ProxyConnection;

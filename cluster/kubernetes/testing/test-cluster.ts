@@ -69,7 +69,7 @@ export class TestCluster {
   /** Advances time, running every component once per `intervalMs`. Returns all failures. */
   advance(seconds: number, intervalMs = 1000): Failure[] {
     const failures: Failure[] = [];
-    for (const end = this.clock.now() + seconds * 1000; this.clock.now() < end; ) {
+    for (const end = this.clock.now() + seconds * 1000; this.clock.now() < end;) {
       failures.push(...this.cluster.round());
       this.clock.advance(intervalMs);
       if (!this.#keepsLog) this.cluster.etcd.takeLog();

@@ -28,5 +28,4 @@ export type OutcomeCounts = Readonly<Record<string, number>>;
 
 /** The counts for each target, or nft's error message. No stage runs after an error. */
 export type StageResult =
-  | { readonly counts: readonly OutcomeCounts[] }
-  | { readonly error: string };
+  { readonly counts: readonly OutcomeCounts[] } | { readonly error: string };

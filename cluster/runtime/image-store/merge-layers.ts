@@ -1,7 +1,6 @@
 // Lets the `mergeLayers` exercise decide which entries of an image's layers a container sees.
 import { posix } from 'node:path';
 import type { ImageFiles } from 'course/kit';
-import { groupBy } from '../../../platform/index.ts';
 import type { LayerEntry } from './extract-layer.ts';
 
 /** Calls the exercise's function. Its result isn't trusted. */
@@ -29,7 +28,7 @@ export async function selectEntries(
   merge: MergeLayers,
 ): Promise<PlacedEntry[]> {
   const placed = layers.flatMap((entries, layer) => entries.map((entry) => ({ layer, entry })));
-  const byPath = groupBy(placed, ({ entry }) => getAffectedPath(entry));
+  const byPath = Map.groupBy(placed, ({ entry }) => getAffectedPath(entry));
   const select = async (paths: ReadonlySet<string>) => {
     const offered = [...withParents(paths)].flatMap((path) => byPath.get(path) ?? []);
     const chosen = await mergeBatch(offered, layers.length, merge);
@@ -78,7 +77,7 @@ async function mergeBatch(
   const labels = Array.from({ length: layerCount }, (_, layer) => `layer ${layer + 1}`);
   // V8 adds many different keys much faster to an object without a prototype.
   const layers = labels.map((): Record<string, string> => Object.create(null));
-  const choices = groupBy(offered, getOfferedPath);
+  const choices = Map.groupBy(offered, getOfferedPath);
   for (const placed of offered)
     layers[placed.layer]![getOfferedPath(placed)] = labels[placed.layer]!;
   const merged = await merge(layers);

@@ -1,6 +1,5 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import zlib from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../../platform/index.ts';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
@@ -47,20 +46,11 @@ describe('zstd', () => {
     return names;
   }
 
-  const hasZstd = 'createZstdDecompress' in zlib;
-
   it('counts as compressed', async () => {
     expect(isCompressed(await saveFrame())).toBe(true);
   });
 
-  if (hasZstd)
-    it('is read where Node supports it', async () => {
-      expect(await listNames(await saveFrame())).toEqual(['bin/sh']);
-    });
-  else
-    it('is named as the problem where Node lacks it', async () => {
-      await expect(listNames(await saveFrame())).rejects.toThrow(
-        `zstd, which Node.js ${process.versions.node} can't read`,
-      );
-    });
+  it('is read', async () => {
+    expect(await listNames(await saveFrame())).toEqual(['bin/sh']);
+  });
 });

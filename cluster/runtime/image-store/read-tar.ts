@@ -127,15 +127,7 @@ function createDecoders(range: FileRange): Transform[] {
       }),
       t('Load the archive with `podman load`, then save the image again with `podman save`.'),
     );
-  if (!magic.startsWith(zstdMagic)) return [];
-  const { createZstdDecompress } = zlib as { createZstdDecompress?: typeof zlib.createGunzip };
-  if (createZstdDecompress) return [createZstdDecompress({ chunkSize })];
-  throw new UsageError(
-    t("This archive is compressed with zstd, which Node.js {version} can't read.", {
-      version: process.versions.node,
-    }),
-    t('Use Node.js 22.15 or later, or save the image with `podman save`, which decompresses it.'),
-  );
+  return magic.startsWith(zstdMagic) ? [zlib.createZstdDecompress({ chunkSize })] : [];
 }
 
 /** An error that isn't ours or the operating system's comes from a decoder or the tar parser. */

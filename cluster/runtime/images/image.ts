@@ -72,10 +72,4 @@ export type ImageProgram =
 
 /** A built-in program that's controlled by its arguments. */
 export type BuiltInTool =
-  | 'agnhost'
-  | 'stress'
-  | 'bot'
-  | 'clerk'
-  | 'crowd'
-  | 'importer'
-  | 'surveyor';
+  'agnhost' | 'stress' | 'bot' | 'clerk' | 'crowd' | 'importer' | 'surveyor';

@@ -18,9 +18,9 @@ afterEach(() => {
 // Root may trace every process, so the denial has to be simulated.
 vi.mock('node:fs', async (importOriginal) => {
   const fs = await importOriginal<typeof import('node:fs')>();
-  const readFileSync: typeof fs.readFileSync = (path, options): never => {
+  const readFileSync = (path: string, encoding: BufferEncoding) => {
     if (!permissions.mayTrace && String(path).endsWith('/smaps_rollup')) throw new Error('EACCES');
-    return fs.readFileSync(path, options) as never;
+    return fs.readFileSync(path, encoding);
   };
   return { ...fs, readFileSync };
 });

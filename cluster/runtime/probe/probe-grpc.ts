@@ -52,7 +52,7 @@ function requestHealth(session: ClientHttp2Session, service: string): Promise<st
     call.once('response', rejectOnError).once('trailers', rejectOnError);
     call.on('error', ({ message }) => fail(message));
     const chunks: Buffer[] = [];
-    call.on('data', (chunk) => chunks.push(chunk));
+    call.on('data', (chunk: Buffer) => chunks.push(chunk));
     call.once('end', () => resolve(decodeHealthResponse(Buffer.concat(chunks))));
     call.end(encodeHealthRequest(service));
   });

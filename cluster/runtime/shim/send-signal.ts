@@ -33,7 +33,7 @@ export function killInRoot(path: string): void {
   const root = identify(path);
   const killed = new Set<number>();
   // A process may start another one while we list them.
-  for (let previousSize = -1; root && killed.size > previousSize; ) {
+  for (let previousSize = -1; root && killed.size > previousSize;) {
     previousSize = killed.size;
     for (const { pid } of listProcesses()) {
       if (identify(`/proc/${pid}/root`) !== root) continue;

@@ -98,7 +98,7 @@ export class TestMachine {
    * listening.
    */
   async get(uid: string, port: number, path = '/'): Promise<string> {
-    for (const deadline = performance.now() + 60_000; ; ) {
+    for (const deadline = performance.now() + 60_000; ;) {
       try {
         const connection = await this.machine.dialPort(uid, port);
         connection.end(`GET ${path} HTTP/1.0\r\n\r\n`);

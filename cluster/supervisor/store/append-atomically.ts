@@ -9,7 +9,7 @@ export function appendAtomically(file: number, text: string | Buffer): number {
   const bytes = Buffer.from(text as string);
   const originalSize = fstatSync(file).size;
   try {
-    for (let offset = 0; offset < bytes.length; ) offset += writeSync(file, bytes, offset);
+    for (let offset = 0; offset < bytes.length;) offset += writeSync(file, bytes, offset);
   } catch (error) {
     ftruncateSync(file, originalSize);
     throw error;

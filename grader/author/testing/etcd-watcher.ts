@@ -13,8 +13,7 @@ import type { RealEtcd } from './real-etcd.ts';
  * watch started too far back.
  */
 export type RealWatchResult =
-  | { readonly events: readonly KeyValueEvent[] }
-  | { readonly compactRevision: number };
+  { readonly events: readonly KeyValueEvent[] } | { readonly compactRevision: number };
 
 /**
  * A watch on a real etcd server. etcd sends nothing when there are no events, so a second watch on

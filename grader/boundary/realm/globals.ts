@@ -7,7 +7,6 @@ import { atob, btoa, TextDecoder, TextEncoder } from './inside/text.ts';
 import { timers } from './inside/timers.ts';
 import { URL } from './inside/url.ts';
 import { URLSearchParams } from './inside/url-search-params.ts';
-import { installPolyfills } from './polyfills/install.ts';
 
 const globals = {
   global: globalThis,
@@ -29,7 +28,6 @@ const globals = {
  */
 export function installGlobals(tools: HostFunctions): void {
   sealHostFunctions(tools);
-  installPolyfills();
   for (const [name, value] of Object.entries(globals)) define(name, withName(name, value));
   defineLazy('Buffer', createBufferClass);
   defineLazy('process', createProcess);

@@ -88,7 +88,7 @@ it('no object that a file can reach belongs to the host realm', () => {
 
 it('a file that spies on the built-ins sees no object of the host realm', () => {
   const realm = createRealm();
-  // Node 26 creates these in the realm that first accesses them.
+  // Node creates these in the realm that first accesses them.
   realm('globalThis.Temporal; Date.prototype.toTemporalInstant');
   realm(spyOnBuiltIns);
   realm(`globalThis.found = ${useAllGlobals}; busy = true`);

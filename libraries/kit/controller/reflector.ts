@@ -13,9 +13,7 @@ import type {
 
 /** Any watch event other than BOOKMARK or ERROR. */
 export type ObjectEvent<T extends KubernetesObject = KubernetesObject> =
-  | AddedEvent<T>
-  | ModifiedEvent<T>
-  | DeletedEvent<T>;
+  AddedEvent<T> | ModifiedEvent<T> | DeletedEvent<T>;
 
 /** The cache that a reflector keeps up to date. Its methods are called one at a time. */
 export interface ReflectorStore<T extends KubernetesObject = KubernetesObject> {

@@ -76,7 +76,7 @@ class SettingReader {
     if (this.#chars[this.#position] !== '{') return this.#readUntil(',').text;
     this.#position++;
     const entries: string[] = [];
-    for (let end: string | undefined = ','; end === ','; ) {
+    for (let end: string | undefined = ','; end === ',';) {
       const entry = this.#readUntil(',}');
       if (entry.end === undefined) throw this.#error('a list must end with "}"');
       entries.push(entry.text);

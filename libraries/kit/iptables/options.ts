@@ -56,7 +56,7 @@ export function parseOptions(words: readonly string[]): Option[] {
   const options: Option[] = [];
   const loaded = new Set(['']);
   let seen: string[] = [];
-  for (let index = 0; index < words.length; ) {
+  for (let index = 0; index < words.length;) {
     const not = words[index] === '!';
     if (not) index++;
     const name = words[index++] ?? '!';

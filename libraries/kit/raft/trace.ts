@@ -37,7 +37,7 @@ export class Trace {
   sentences(first = 0, wanted: (event: TracedEvent) => boolean = () => true): string[] {
     const events = this.#events.slice(first).filter(wanted);
     const lines: string[] = [];
-    for (let i = 0; i < events.length; ) {
+    for (let i = 0; i < events.length;) {
       const count = countBroadcast(events, i);
       lines.push(formatLine(events[i]!, events.slice(i, i + count)));
       i += count;

@@ -11,7 +11,7 @@ cp -r "$NPM" context/npm
 mmdebstrap -q --variant=apt --keyring="$KEYRING" --dpkgopt=force-unsafe-io \
   --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/man/*' \
   bookworm context/debian.tar 'deb http://deb.debian.org/debian bookworm main'
-build docker.io/library/node:24-bookworm-slim <<'END'
+build docker.io/library/node:26-bookworm-slim <<'END'
 FROM scratch
 ADD debian.tar /
 COPY node /usr/local/bin/

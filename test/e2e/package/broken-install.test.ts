@@ -35,13 +35,6 @@ function course(...args: string[]) {
   return { status, output: stdout + stderr };
 }
 
-/** Links every runtime dependency except esbuild. */
-function linkOtherDependencies(): void {
-  mkdirSync(modules);
-  for (const name of ['libsql', '@libsql', '@neon-rs', 'detect-libc'])
-    symlinkSync(join(root, 'node_modules', name), join(modules, name));
-}
-
 function installForeignEsbuild(): void {
   mkdirSync(join(modules, '@esbuild', foreignPlatform, 'bin'), { recursive: true });
   writeFileSync(join(modules, '@esbuild', foreignPlatform, 'package.json'), '{}');
@@ -52,7 +45,7 @@ function installForeignEsbuild(): void {
 const fixCommand = `cd '${folder}' && npm install`;
 
 describe.each([
-  ['missing', () => linkOtherDependencies(), /Cannot find module 'esbuild'/],
+  ['missing', () => mkdirSync(modules), /Cannot find module 'esbuild'/],
   ['built for another platform', installForeignEsbuild, /for another platform/],
 ])('when esbuild is %s', (_, setUp, cause) => {
   beforeAll(setUp);

@@ -1,5 +1,4 @@
-// Runs the built course on every supported Node version, nightly. The journey test covers fewer
-// commands, but always runs on the oldest version.
+// Runs the built course on the oldest supported Node version, nightly, and on unsupported ones.
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,7 +9,7 @@ import { installFromNpm } from '../../support/install-from-npm.ts';
 import { nightly } from '../../support/nightly.ts';
 import { hasTmux, openTerminal } from '../../support/tmux.ts';
 
-const versions = ['20.19', '22', '24', '26'];
+const versions = ['26.0'];
 const root = join(import.meta.dirname, '../../..');
 const cliPath = builtFile('course.js');
 const solution = join(root, 'grader/answer-keys/start/warm-up/reference.ts');
@@ -67,16 +66,16 @@ describe.runIf(canInstall).each(versions)('on Node %s', nightly, (version) => {
   });
 });
 
-describe.runIf(canInstall)('on Node 18', () => {
+describe.runIf(canInstall).each(['18', '24'])('on Node %s', (version) => {
   it('every command reports the required Node version', ({ skip }) => {
-    const bin = installNode('18');
+    const bin = installNode(version);
     if (!bin) return skip();
-    for (const command of ['launch', 'list', 'grade', 'story', 'class']) {
+    for (const command of ['launch', 'list', 'grade', 'story', 'class', 'doctor']) {
       const { status, stderr } = spawnSync(join(bin, 'node'), [cliPath, command], {
         encoding: 'utf8',
       });
       expect(stderr).toContain(
-        "The course requires Node 20.19 or newer, but you're running Node 18.",
+        `The course requires Node 26 or newer, but you're running Node ${version}.`,
       );
       expect(stderr).toContain('nvm install');
       expect(status).toBe(2);

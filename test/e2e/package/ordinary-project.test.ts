@@ -9,7 +9,6 @@ import { portableExpressions } from '../../../grader/boundary/realm/testing/buil
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot, courseVersion } from '../../../grader/index.ts';
 import { createTempDir, write } from '../../../learner/testing/temporary-course.ts';
-import { reportSkipped } from '../../support/report-skipped.ts';
 
 const course = `node "${builtFile('course.js')}"`;
 const importKit = `node --input-type=module -e "import { seededRandom } from 'course/kit'"`;
@@ -36,11 +35,7 @@ beforeEach(() => {
   run(`${course} init`, home);
 });
 
-it('Node runs every stub and reference solution in a fresh clone, without warnings', ({ skip }) => {
-  if (Number.parseInt(process.versions.node, 10) < 24) {
-    reportSkipped('running TypeScript files needs Node 24');
-    skip();
-  }
+it('Node runs every stub and reference solution in a fresh clone, without warnings', () => {
   const imports = readCatalog(courseRoot).map(({ id, file, answerKey }) => {
     copyFileSync(join(answerKey, 'reference.ts'), join(workspace, `${id}.reference.ts`));
     return `import './${file}';\nimport './${id}.reference.ts';\n`;

@@ -185,7 +185,7 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
         await otherDatabase.close();
       }),
     );
-    for (let claimed = 1; claimed > 0; ) claimed = (await store.queue.claim('x', minuteMs)).length;
+    for (let claimed = 1; claimed > 0;) claimed = (await store.queue.claim('x', minuteMs)).length;
     await othersFinished;
     const sql = 'select sum(deadlocks)::integer as deadlocks from pg_stat_database';
     expect(await query(server.address, sql)).toEqual([{ deadlocks: 0 }]);

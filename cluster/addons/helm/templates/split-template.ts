@@ -3,8 +3,7 @@ import { type Token, tokenizeAction } from './tokens.ts';
 
 /** A run of literal text, or the tokens of one action. */
 export type Segment =
-  | { readonly text: string }
-  | { readonly tokens: readonly Token[]; readonly at: SourcePosition };
+  { readonly text: string } | { readonly tokens: readonly Token[]; readonly at: SourcePosition };
 
 /**
  * Splits a template into text and actions (`{{ ... }}`) and drops comments. A `-` at either end of

@@ -13,7 +13,7 @@ export interface DerValue {
 /** Parses consecutive DER values. Throws if the bytes aren't valid DER. */
 export function readDer(bytes: Uint8Array): DerValue[] {
   const values: DerValue[] = [];
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const { length, from } = readLength(bytes, start + 1);
     const end = from + length;
     if (!(end <= bytes.length)) throw new Error('asn1: syntax error: data truncated');

@@ -16,7 +16,7 @@ export const courseSite: Site = ({ method, url = '/' }, { name, image }) => {
  */
 export function burnCpu(ms: number): void {
   const start = process.cpuUsage();
-  for (let usedMicros = 0; usedMicros < ms * 1000; ) {
+  for (let usedMicros = 0; usedMicros < ms * 1000;) {
     const { user, system } = process.cpuUsage(start);
     usedMicros = user + system;
   }

@@ -37,7 +37,7 @@ export async function serveHealth(
   const { createServer } = await import('node:http2');
   for (const address of getListenAddresses({ ...options, ports: [Number(flags.port ?? 5000)] }))
     createServer()
-      .on('stream', async (stream, { ':path': path }) => {
+      .on('stream', async (stream: ServerHttp2Stream, { ':path': path }) => {
         const service = decodeHealthRequest(await buffer(stream));
         if (path !== healthPath) sendError(stream, unimplemented, 'unimplemented');
         else if (service !== (flags.service ?? '')) sendError(stream, notFound, 'unknown service');

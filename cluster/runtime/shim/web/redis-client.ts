@@ -18,7 +18,7 @@ export async function sendRedisCommand(
     socket.once('timeout', () => socket.destroy(new Error(`${host} isn't responding`)));
     socket.once('error', reject);
     socket.once('end', () => reject(new Error(`${host} closed the connection`)));
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       received = Buffer.concat([received, chunk]);
       const reply = parseReply(received);
       if (reply === undefined) return;

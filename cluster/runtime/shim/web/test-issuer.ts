@@ -1,4 +1,4 @@
-import { createPublicKey, type JsonWebKey, verify } from 'node:crypto';
+import { createPublicKey, verify, type webcrypto } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { type RequestOptions, request } from 'node:https';
@@ -33,7 +33,7 @@ export async function testIssuer(
     const { keys } = await getJson(jwks_uri, options);
     console.log(`OK: Constructed OIDC provider for issuer ${iss}`);
     const signed = Buffer.from(`${header}.${claims}`);
-    if (!keys.some((key: JsonWebKey) => isSignedWith(key, signed, signature)))
+    if (!keys.some((key: webcrypto.JsonWebKey) => isSignedWith(key, signed, signature)))
       throw new Error("the token isn't signed by any of the issuer's keys");
     console.log('OK: Validated signature on JWT');
     if (![aud].flat().includes(flags.audience ?? ''))
@@ -66,7 +66,7 @@ async function getJson(url: string, options: RequestOptions): Promise<any> {
   throw new Error(`${url}: ${response.statusCode} ${(body as { message?: string }).message}`);
 }
 
-function isSignedWith(key: JsonWebKey, signed: Buffer, signature: string): boolean {
+function isSignedWith(key: webcrypto.JsonWebKey, signed: Buffer, signature: string): boolean {
   const publicKey = createPublicKey({ key, format: 'jwk' });
   const options = { key: publicKey, dsaEncoding: 'ieee-p1363' } as const;
   return verify('sha256', signed, options, Buffer.from(signature, 'base64url'));

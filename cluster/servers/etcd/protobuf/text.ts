@@ -29,7 +29,7 @@ function unescapeByte(piece: string): Buffer {
 function escapeStrayBytes(bytes: Buffer): string {
   let text = '';
   let start = 0;
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const length = getSequenceLength(bytes, offset);
     if (length === 0) {
       text += bytes.toString('utf8', start, offset) + String.fromCharCode(0xdc00 + bytes[offset]!);

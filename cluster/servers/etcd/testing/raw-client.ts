@@ -9,8 +9,7 @@ import type { EtcdCertificates } from '../../certificates/etcd-certificates.ts';
 
 /** The result of a gRPC call: the response bytes, or the error's code and message. */
 export type RawOutcome =
-  | { readonly bytes: Buffer }
-  | { readonly code: number; readonly details: string };
+  { readonly bytes: Buffer } | { readonly code: number; readonly details: string };
 
 /**
  * Verify the certificate against a hostname, because Node won't send an IP address as the server

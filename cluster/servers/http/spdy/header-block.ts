@@ -65,7 +65,7 @@ function encodeStoredBlock(text: Buffer): Buffer {
  */
 function parseHeaders(text: Buffer): StreamHeaders {
   const strings: string[] = [];
-  for (let at = 4; at < text.length; ) {
+  for (let at = 4; at < text.length;) {
     const end = at + 4 + text.readUInt32BE(at);
     strings.push(text.toString('utf8', at + 4, end));
     at = end;

@@ -6,8 +6,7 @@ export type ChooseNode = typeof chooseNode;
 
 /** The result of scheduling one Pod. */
 export type Placement =
-  | { readonly node: NodeLoad; readonly hadFewestPods: boolean }
-  | { readonly waitsBecause: string };
+  { readonly node: NodeLoad; readonly hadFewestPods: boolean } | { readonly waitsBecause: string };
 
 /** Calls `choose` for each pending Pod, binds it if possible, and returns the results. */
 export function placePods(cluster: WarmUpCluster, choose: ChooseNode): Placement[] {

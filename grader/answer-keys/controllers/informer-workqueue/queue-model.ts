@@ -1,7 +1,6 @@
 /** A work queue method and its argument. */
 export type QueueCall =
-  | readonly [method: 'add' | 'done', key: string]
-  | readonly [method: 'get' | 'length'];
+  readonly [method: 'add' | 'done', key: string] | readonly [method: 'get' | 'length'];
 
 /**
  * A simple model of a work queue. It tracks the waiting keys, the keys being processed, and those

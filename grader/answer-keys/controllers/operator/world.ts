@@ -126,7 +126,7 @@ export class World extends WebsiteCluster {
   settle(): void {
     const isLagging = this.lagging.size > 0;
     const budget = { syncs: isLagging ? maxSyncsWhileLagging : maxSyncs };
-    for (let idle = 0; idle < 3 && !this.violation; ) {
+    for (let idle = 0; idle < 3 && !this.violation;) {
       const { revision } = this.server;
       this.#runUntilIdle(budget);
       if (budget.syncs === 0 || this.process?.queue.nextDueInMs() === undefined) break;

@@ -22,13 +22,7 @@ export const revisions = {
  * but being deleted.
  */
 export type PodState =
-  | 'ready'
-  | 'starting'
-  | 'pending'
-  | 'failed'
-  | 'succeeded'
-  | 'unknown'
-  | 'ending';
+  'ready' | 'starting' | 'pending' | 'failed' | 'succeeded' | 'unknown' | 'ending';
 
 /**
  * Pod states by ordinal. A prefix selects the revision: `old ready` is a ready Pod from the old

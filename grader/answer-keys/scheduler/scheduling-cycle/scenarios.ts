@@ -5,13 +5,7 @@ import type { SchedulerHarness } from './harness.ts';
 import { fits, pod, rejected } from './objects.ts';
 
 type Action =
-  | 'pod comes'
-  | 'pod goes'
-  | 'node goes'
-  | 'disk fails'
-  | 'disk works'
-  | 'schedule'
-  | 'bind';
+  'pod comes' | 'pod goes' | 'node goes' | 'disk fails' | 'disk works' | 'schedule' | 'bind';
 
 const weightedActions: [Action, number][] = [
   ['schedule', 8],

@@ -1,4 +1,4 @@
-/** TypeScript expressions with features beyond ES2023 that a learner can use on every Node version. */
+/** TypeScript expressions with features beyond ES2023 that a workspace declares. */
 export const portableExpressions: readonly string[] = [
   "Object.groupBy([1], () => 'odd').odd?.length",
   "Map.groupBy([1], () => 'odd').get('odd')",
@@ -21,7 +21,7 @@ export const portableExpressions: readonly string[] = [
   "[...new URLSearchParams({ a: 'b' }).keys()]",
 ];
 
-/** Expressions that need a newer Node than 20, or that don't work in a sandbox. */
+/** Expressions that a workspace doesn't declare, because some browsers or the sandbox lack them. */
 export const unportableExpressions: readonly string[] = [
   'new ArrayBuffer(1).transfer()',
   'new DisposableStack()',

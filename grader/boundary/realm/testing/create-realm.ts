@@ -21,7 +21,7 @@ const globalsScript = new Script(
 /** Creates a realm with the sandbox's globals, and returns a function that runs code in it. */
 export function createRealm(): Realm {
   // As in the sandbox. A contextified Node object would expose the host realm's Object class.
-  const context = createContext(constants.DONT_CONTEXTIFY as unknown as undefined);
+  const context = createContext(constants.DONT_CONTEXTIFY);
   const install = globalsScript.runInContext(context) as typeof installGlobals;
   install(hostFunctions);
   return (code) => runInContext(code, context);

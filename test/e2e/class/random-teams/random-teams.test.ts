@@ -74,7 +74,7 @@ const firstRosters = {
 /** Draws events from the deck. One that has no occasion yet stays in it. */
 async function playEvents(teacher: Teacher, deck: EventName[]): Promise<void> {
   const { desk, tally, pick } = teacher;
-  for (let played = 0; played < eventsPerWeek; ) {
+  for (let played = 0; played < eventsPerWeek;) {
     // An upload is always possible, so the week can go on.
     if (!deck.includes('an upload and a download')) deck.push('an upload and a download');
     const name = pick(deck);

@@ -1,8 +1,7 @@
 import type { ConformanceClient } from '../../../conformance-client.ts';
 
 export type WebhookConfigurationResource =
-  | 'validatingwebhookconfigurations'
-  | 'mutatingwebhookconfigurations';
+  'validatingwebhookconfigurations' | 'mutatingwebhookconfigurations';
 
 /** The fields of a webhook that a check sets. `makeWebhook` fills in the rest. */
 export interface WebhookOptions {

@@ -119,7 +119,7 @@ class JsonReader {
 
 /** Returns the index after the closing quote, or 0 if there is none. */
 function findStringEnd(text: string, start: number): number {
-  for (let end = start; ; ) {
+  for (let end = start; ;) {
     end = text.indexOf('"', end + 1);
     let backslashes = 0;
     while (text[end - 1 - backslashes] === '\\') backslashes++;
