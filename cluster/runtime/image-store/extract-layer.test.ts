@@ -42,7 +42,7 @@ it('accepts names of 255 bytes and paths of 3,000', async () => {
 it.each<[string, TarEntries, string]>([
   ['a long name in a directory', { [`etc/${'x'.repeat(256)}`]: '' }, 'invalid path "etc/xxx'],
   ['a path that is too long', { [createLongPath(3001)]: '' }, 'invalid path "directory/'],
-  ['a NUL byte in a name', { 'é\0b': '' }, 'invalid path "é\\u0000b"'],
+  ['a NUL byte in a name', { 'é\0b': '' }, 'path contains a null byte'],
   [
     'a hard link to a directory',
     { etc: { type: 'directory' }, copy: { type: 'link', linkname: 'etc' } },
