@@ -1,10 +1,10 @@
-import { randomBytes } from 'node:crypto';
-import type PgBoss from 'pg-boss';
+import { PgBoss } from 'pg-boss';
 import type { Row } from '../database.ts';
 import type { Job, JobQueue, NewJob, RecordOutcome, TryResult } from '../job-queue.ts';
 import { isCurrentJobSql, putJobs, recordTry, retryFailedJobs } from '../jobs.ts';
 import type { PostgresDatabase, Transaction } from './postgres-database.ts';
-import { nowSql, queueSchema } from './tables.ts';
+import { closeFormerQueue, queueSchema } from './queue-schema.ts';
+import { nowSql } from './tables.ts';
 
 /**
  * A pg-boss message, which says that a submission has waiting jobs. A job grades one file. `tree`
@@ -15,6 +15,9 @@ interface Message {
   readonly tree: string;
   readonly tries: number;
 }
+
+/** The difference in priority that one try makes. It exceeds any number of submissions. */
+const priorityPerTry = 10_000_000;
 
 /**
  * A class's grading queue in PostgreSQL, shared by many machines. Our `jobs` table is the source of
@@ -29,13 +32,11 @@ interface Message {
  */
 export class BossQueue implements JobQueue {
   readonly #database: PostgresDatabase;
-  readonly #boss: PgBoss;
   /** The name of the class's pg-boss queue. */
   readonly #name: string;
 
-  constructor(database: PostgresDatabase, boss: PgBoss, name: string) {
+  constructor(database: PostgresDatabase, name: string) {
     this.#database = database;
-    this.#boss = boss;
     this.#name = name;
   }
 
@@ -50,6 +51,7 @@ export class BossQueue implements JobQueue {
    */
   startRun(isAlive: (owner: string) => boolean, retry = true): Promise<void> {
     return this.#database.exclusiveTransaction(async (transaction) => {
+      await closeFormerQueue(transaction, this.#name);
       if (retry) await retryFailedJobs(transaction);
       const claimed = await transaction.all(
         "select distinct owner from jobs where state = 'claimed'",
@@ -58,13 +60,10 @@ export class BossQueue implements JobQueue {
         .map(({ owner }) => owner as string)
         .filter((owner) => !isAlive(owner));
       await releaseJobs(transaction, "state = 'claimed' and owner = any(?)", deadOwners);
-      // Replace the undelivered messages (pg-boss's states before 'active') with a fresh set for
-      // all current jobs, meaning those that a student's enrolled work refers to. This covers new
-      // jobs, and old ones whose message a worker discarded while they weren't current.
-      await transaction.run(
-        `delete from ${queueSchema}.job where name = ? and state < 'active'`,
-        this.#name,
-      );
+      // Replace the undelivered messages with a fresh set for all current jobs, meaning those that
+      // a student's enrolled work refers to. This covers new jobs, and old ones whose message a
+      // worker discarded while they weren't current.
+      await createBoss(transaction).deleteQueuedJobs(this.#name);
       const waiting = await transaction.all(
         `select tree, tries from jobs where state = 'waiting' and ${isCurrentJobSql} group by tree, tries order by min(rowid)`,
       );
@@ -109,10 +108,12 @@ export class BossQueue implements JobQueue {
 
   /** Consumes messages until one yields jobs, and returns those in insertion order (`rowid`). */
   async #claimNext(transaction: Transaction, owner: string, leaseMs: number): Promise<Job[]> {
+    const boss = createBoss(transaction);
     for (;;) {
-      const message = await this.#fetch(transaction);
+      // Messages are due immediately, even if they were sent after this transaction began.
+      const [message] = await boss.fetch<Message>(this.#name, { ignoreStartAfter: true });
       if (!message) return [];
-      await this.#boss.deleteJob(this.#name, message.id, { db: transaction });
+      await boss.deleteJob(this.#name, message);
       const { tree, tries } = message.data;
       const sql = `update jobs set state = 'claimed', owner = ?, lease_ms = ${nowSql} + ?
         where tree = ? and tries = ? and state = 'waiting' and ${isCurrentJobSql}
@@ -125,34 +126,26 @@ export class BossQueue implements JobQueue {
     }
   }
 
-  /**
-   * Fetches a message and rethrows database errors, which pg-boss would report as an empty queue.
-   */
-  async #fetch(transaction: Transaction): Promise<PgBoss.Job<Message> | undefined> {
-    let sqlError: unknown;
-    const executeSql = (text: string, values: unknown[]) =>
-      transaction.executeSql(text, values).catch((error: unknown) => {
-        sqlError = error;
-        throw error;
-      });
-    const [message] = await this.#boss.fetch<Message>(this.#name, {
-      db: { executeSql },
-      // Messages are due immediately, even within the transaction that sent them.
-      ignoreStartAfter: true,
-    });
-    if (sqlError) throw sqlError;
-    return message;
-  }
-
   /** Sends messages for these waiting jobs, one per submission and number of tries. */
   async #sendMessages(transaction: Transaction, jobs: readonly Row[]): Promise<void> {
     if (jobs.length === 0) return;
     const distinct = new Map(jobs.map(({ tree, tries }) => [`${tree} ${tries}`, { tree, tries }]));
-    const messages = Array.from(distinct.values(), (data) => {
-      return { id: createOrderedId(), name: this.#name, data, priority: -Number(data.tries) };
+    // pg-boss delivers messages that were sent together in any order, unless their priorities differ.
+    const messages = Array.from(distinct.values(), (data, index) => {
+      const messagesBehind = distinct.size - 1 - index;
+      return { data, priority: messagesBehind - Number(data.tries) * priorityPerTry };
     });
-    await this.#boss.insert(messages, { db: transaction });
+    await createBoss(transaction).insert(this.#name, messages);
   }
+}
+
+/**
+ * Creates a pg-boss instance for one transaction. A shared one would look up its queue over a second
+ * connection, which a busy server may not have. It's never started, because that only adds timers
+ * and maintenance, and we delete each message as we fetch it.
+ */
+function createBoss(db: Transaction): PgBoss {
+  return new PgBoss({ schema: queueSchema, db });
 }
 
 /**
@@ -170,15 +163,3 @@ function releaseJobs(
 }
 
 const ownedJobsCondition = "state = 'claimed' and owner = ? and id = any(?)";
-
-let idCounter = 0;
-
-/**
- * Returns a monotonically increasing UUID. pg-boss delivers messages that were sent together in id
- * order.
- */
-function createOrderedId(): string {
-  const hex = (value: number, digits: number) => value.toString(16).padStart(digits, '0');
-  const digits = `${hex(Date.now(), 12)}${hex(idCounter++ % 2 ** 32, 8)}${randomBytes(6).toString('hex')}`;
-  return digits.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
-}

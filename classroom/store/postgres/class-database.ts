@@ -1,6 +1,4 @@
 import { randomBytes } from 'node:crypto';
-import type { ClientBase } from 'pg';
-import { PgBoss } from 'pg-boss';
 import { courseVersion } from '../../../grader/index.ts';
 import { ClassInputError } from '../../common/class-input-error.ts';
 import { ClassData } from '../class-data.ts';
@@ -13,14 +11,9 @@ import { type ClassStatus, readStatus } from './class-status.ts';
 import { Connection, type ConnectionSettings } from './connection.ts';
 import { convertRows, copyClass, exportClass, releaseClaimedJobs } from './copy-class.ts';
 import { PostgresDatabase, type Transaction } from './postgres-database.ts';
+import { createQueue, deleteQueue, installQueueSchema } from './queue-schema.ts';
 import { DatabaseSubmissions } from './submissions.ts';
-import {
-  authorsVersion,
-  classMigrations,
-  queueSchema,
-  schemaVersion,
-  sharedTables,
-} from './tables.ts';
+import { authorsVersion, classMigrations, schemaVersion, sharedTables } from './tables.ts';
 
 export interface ClassInfo {
   /** An id that's easy to type, such as `week-1-3f2a`. */
@@ -44,14 +37,10 @@ const tablesLock = 7_331_001;
 export class ClassDatabase {
   readonly #connection: Connection;
   readonly #shared: PostgresDatabase;
-  readonly #boss: PgBoss;
 
   private constructor(connection: Connection) {
     this.#connection = connection;
     this.#shared = new PostgresDatabase(connection);
-    this.#boss = createBoss({
-      executeSql: (text, values) => connection.withClient((client) => client.query(text, values)),
-    });
   }
 
   /** Connects and creates the shared tables if they're missing. Rejects with ClassInputError. */
@@ -145,12 +134,14 @@ export class ClassDatabase {
    */
   async migrate(id: string): Promise<void> {
     if ((await this.#require(id)).tables === schemaVersion) return;
+    await this.#changeTables(installQueueSchema);
     await this.#changeTables(async (transaction) => {
       // Check again under the lock, since another command may have just migrated the class.
       const sql = 'select tables from classes where id = ? and tables < ?';
       const old = await transaction.get(sql, id, schemaVersion);
       if (!old) return;
       await applyMigrations(transaction, id, Number(old.tables));
+      await createQueue(transaction, id);
       await transaction.run('update classes set tables = ? where id = ?', schemaVersion, id);
     });
   }
@@ -217,10 +208,7 @@ export class ClassDatabase {
       // Lock the tables in the same order as the workers do.
       await transaction.run(`lock table ${tablesOf(id).jobs} in access exclusive mode`);
       await transaction.run(`drop schema ${schemaOf(id)} cascade`);
-      await transaction.run(`lock table ${queueSchema}.job in access exclusive mode`);
-      // pg-boss only deletes empty queues, and has no API to empty one that has been worked on.
-      await transaction.run(`delete from ${queueSchema}.job where name = ?`, id);
-      await createBoss(transaction).deleteQueue(id);
+      await deleteQueue(transaction, id);
     });
   }
 
@@ -229,18 +217,14 @@ export class ClassDatabase {
   }
 
   async #prepare(): Promise<void> {
-    if (!(await this.#isPrepared())) await this.#connection.withClient(createSharedTables);
-    await this.#boss.start();
-  }
-
-  /**
-   * Checks whether the shared tables exist. Even `create … if not exists` needs the permission to
-   * create them, and briefly blocks all workers.
-   */
-  async #isPrepared(): Promise<boolean> {
-    const sql = `select to_regclass('${sharedSchema}.classes') is not null
-      and to_regclass('${queueSchema}.job_next') is not null as is_prepared`;
-    return (await this.#shared.get(sql))!.is_prepared as boolean;
+    // Check first, because even `create … if not exists` needs the permission to create tables.
+    const sql = `select to_regclass('${sharedSchema}.classes') as id`;
+    if ((await this.#shared.get(sql))!.id) return;
+    await this.#changeTables(async (transaction) => {
+      await transaction.run(`create schema if not exists ${sharedSchema}`);
+      await transaction.run(sharedTables);
+      await installQueueSchema(transaction);
+    });
   }
 
   #changeTables(callback: (transaction: Transaction) => Promise<void>): Promise<void> {
@@ -255,6 +239,7 @@ export class ClassDatabase {
     title: string,
     populate: (transaction: Transaction) => Promise<void> = async () => {},
   ): Promise<void> {
+    await this.#changeTables(installQueueSchema);
     await this.#changeTables(async (transaction) => {
       const sql = 'insert into classes values (?, ?, ?, ?) on conflict do nothing';
       // If the row exists, this is a retry after the connection dropped before the response
@@ -263,8 +248,7 @@ export class ClassDatabase {
       await transaction.run(`create schema ${schemaOf(id)}`);
       await applyMigrations(transaction, id, 0);
       await populate(transaction);
-      // Do this last, because it locks tables that all classes share.
-      await createBoss(transaction).createQueue(id);
+      await createQueue(transaction, id);
     });
   }
 
@@ -294,7 +278,7 @@ export class ClassDatabase {
     const database = new PostgresDatabase(connection);
     return {
       data: new ClassData(database),
-      queue: new BossQueue(database, this.#boss, id),
+      queue: new BossQueue(database, id),
       submissions: new DatabaseSubmissions(database),
     };
   }
@@ -310,30 +294,6 @@ async function applyMigrations(
   for (const migration of classMigrations.slice(applied)) await transaction.executeSql(migration);
   if (applied > 0 && applied < authorsVersion) await convertRows(transaction);
   await transaction.run(`set local search_path to ${sharedSchema}`);
-}
-
-/** Creates a pg-boss instance that uses our connections. */
-function createBoss(db: PgBoss.Db): PgBoss {
-  // No maintenance is needed, because classes are small and are deleted as a whole.
-  return new PgBoss({ schema: queueSchema, db, supervise: false, schedule: false });
-}
-
-/**
- * Creates the tables that all classes share, under a lock in case another process is doing the
- * same.
- */
-async function createSharedTables(client: ClientBase): Promise<void> {
-  // pg-boss uses its own transaction, so take a session lock. It's also released if the connection
-  // closes.
-  await client.query(`select pg_advisory_lock(${tablesLock})`);
-  await client.query(`create schema if not exists ${sharedSchema}`);
-  await client.query(sharedTables);
-  await createBoss({ executeSql: (text, values) => client.query(text, values) }).start();
-  // Without this index, pg-boss sorts a whole queue to find the next message, which would keep the
-  // server busy at 50,000 submissions.
-  await client.query(`create index if not exists job_next
-    on ${queueSchema}.job (name, priority desc, created_on, id) where state < 'active'`);
-  await client.query(`select pg_advisory_unlock(${tablesLock})`);
 }
 
 function tablesOf(id: string): { readonly jobs: string; readonly works: string } {

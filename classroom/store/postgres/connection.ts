@@ -144,8 +144,7 @@ export class Connection {
       failure = error;
       throw error;
     } finally {
-      // Discard the client after an error, because its state is unknown: pg-boss leaves
-      // transactions open.
+      // Discard the client after an error, because its state is unknown.
       client.release(failure !== undefined);
     }
   }

@@ -30,7 +30,7 @@ export class PostgresDatabase implements Database {
    * transaction open, and sees each row once despite concurrent changes.
    */
   async *iterate(sql: string, ...values: readonly unknown[]): AsyncGenerator<Row> {
-    for (let lastId = ''; ; ) {
+    for (let lastId = ''; ;) {
       const page = `select * from (${sql}) as line where id > ? order by id limit ${pageSize}`;
       const rows = await this.all(page, ...values, lastId);
       yield* rows;

@@ -1,8 +1,5 @@
 import { addTeams } from '../migration/add-teams.ts';
 
-/** The schema of pg-boss's tables. */
-export const queueSchema = 'course_queue';
-
 /**
  * SQL for the database's clock, in milliseconds since the Unix epoch. It's constant within a
  * statement, so comparisons can use an index.
@@ -158,6 +155,7 @@ alter table overall_comments add column replaces text;
 alter table extensions add column upload_id text;
 alter table extensions add column replaces text;
 `,
+  '-- No table changes, but the class now has a queue in the schema of pg-boss 12.',
 ];
 
 /** A class with a higher version was created by a newer release of the course. */
