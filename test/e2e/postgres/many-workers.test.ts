@@ -114,6 +114,18 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
     await Promise.all([store, ...stores].map((each) => each.close()));
   });
 
+  it('hands out submissions in order, whatever order their messages are stored in', async () => {
+    const { store } = await createClass();
+    await query(
+      server.address,
+      `with taken as (delete from course_queue_v2.job_common returning *)
+      insert into course_queue_v2.job_common select * from taken order by id`,
+    );
+    for (const { tree } of learners)
+      expect((await store.queue.claim('x', minuteMs))[0]).toMatchObject({ tree });
+    await store.close();
+  });
+
   it('can be enrolled by two teachers concurrently', async () => {
     const { id, store } = await createClass();
     const other = await database.open(id);
@@ -185,7 +197,7 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
         await otherDatabase.close();
       }),
     );
-    for (let claimed = 1; claimed > 0; ) claimed = (await store.queue.claim('x', minuteMs)).length;
+    for (let claimed = 1; claimed > 0;) claimed = (await store.queue.claim('x', minuteMs)).length;
     await othersFinished;
     const sql = 'select sum(deadlocks)::integer as deadlocks from pg_stat_database';
     expect(await query(server.address, sql)).toEqual([{ deadlocks: 0 }]);
