@@ -35,7 +35,7 @@ describe.skipIf(!hasPostgres)('over an unreliable network', () => {
     proxy = createServer((client) => {
       const upstream = connect(Number(port), '127.0.0.1');
       client.pipe(upstream);
-      upstream.on('data', (response) => {
+      upstream.on('data', (response: Buffer) => {
         if (connectionsToClose > 0 && response.includes(readyForQuery)) {
           connectionsToClose -= 1;
           client.end(Buffer.concat([response, shutdownError]));
