@@ -114,6 +114,18 @@ describe.skipIf(!hasPostgres)('a class with many workers', () => {
     await Promise.all([store, ...stores].map((each) => each.close()));
   });
 
+  it('hands out submissions in order, whatever order their messages are stored in', async () => {
+    const { store } = await createClass();
+    await query(
+      server.address,
+      `with taken as (delete from course_queue_v2.job_common returning *)
+      insert into course_queue_v2.job_common select * from taken order by id`,
+    );
+    for (const { tree } of learners)
+      expect((await store.queue.claim('x', minuteMs))[0]).toMatchObject({ tree });
+    await store.close();
+  });
+
   it('can be enrolled by two teachers concurrently', async () => {
     const { id, store } = await createClass();
     const other = await database.open(id);
