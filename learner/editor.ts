@@ -100,9 +100,10 @@ export async function openInEditor(
     : ({ stdio: 'ignore', detached: true, cleanup: false, reject: false } as const);
   const subprocess = execa(editor.command, args, options);
   if (editor.inTerminal) return assertStarted(await subprocess, editor, path);
-  const started = new Promise<void>((resolve) => subprocess.once('spawn', () => resolve()));
+  const child = subprocess.nodeChildProcess;
+  const started = new Promise<void>((resolve) => child.once('spawn', () => resolve()));
   await Promise.race([started, subprocess.then((result) => assertStarted(result, editor, path))]);
-  subprocess.unref();
+  child.unref();
 }
 
 /**
