@@ -11,6 +11,10 @@ it("converts Ink's key flags to the names that keymaps use", () => {
   expect(keyNames('c', { ...noFlags, ctrl: true })).toEqual(['ctrl+c']);
 });
 
+it.each([' ', '\\', ''])("ignores Ctrl with %j, which isn't a letter", (input) => {
+  expect(keyNames(input, { ...noFlags, ctrl: true })).toEqual([]);
+});
+
 it('splits a chunk of quickly typed characters into separate keys', () => {
   expect(keyNames('jj集', noFlags)).toEqual(['j', 'j', '集']);
 });

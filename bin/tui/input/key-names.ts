@@ -36,11 +36,11 @@ export function keyNames(input: string, key: Key): string[] {
   // Ink reports two Escapes in one chunk as a single Escape key whose text is the second one.
   if (name === 'esc' && input === '\u001B') return ['esc', 'esc'];
   if (name) return [name];
-  if (key.ctrl) return [`ctrl+${input}`];
+  if (key.ctrl) return /^[a-z]$/.test(input) ? [`ctrl+${input}`] : [];
   return splitGraphemes(input).flatMap((character) => characterName(character) ?? []);
 }
 
-/** Ink only recognizes a control character that arrives by itself, so the others are named here. */
+/** Ink recognizes most control characters only when they arrive alone, so they're named here too. */
 function characterName(character: string): string | undefined {
   const name = namesByCharacter.get(character);
   if (name || character >= ' ') return name ?? character;
