@@ -1,5 +1,4 @@
-import { EventEmitter } from 'node:events';
-import { type Instance, render } from 'ink';
+import type { Instance } from 'ink';
 import { isWindows } from '../../../platform/index.ts';
 import { isInBackground, stopJob, waitForForeground } from '../../job-control.ts';
 import { detectTheme, type Theme } from '../../theme/theme.ts';
@@ -10,6 +9,7 @@ import { AlternateScreen } from './alternate-screen.ts';
 import { BackgroundQuery } from './background-query.ts';
 import { bufferEscapeSequences } from './buffer-escape-sequences.ts';
 import { FrameWriter } from './frame-writer.ts';
+import { mount } from './mount.ts';
 import { pauseStdin } from './pause-stdin.ts';
 import { ScreenReaderWriter } from './screen-reader-writer.ts';
 import type { TerminalWatchdog } from './terminal-watchdog.ts';
@@ -80,14 +80,7 @@ export class TerminalHost {
     const guarded = this.guardInput(source);
     const app = () => <App source={guarded} theme={this.theme} frameBuffer={this.frameBuffer} />;
     this.repaint = () => this.instance?.rerender(app());
-    this.instance = render(app(), {
-      stdin: bufferEscapeSequences(stdin, guarded, this.backgroundQuery),
-      stdout: createNullStdout(stdout),
-      // Debug mode disables Ink's throttling, so each frame is written as soon as React commits it.
-      debug: true,
-      exitOnCtrlC: false,
-      patchConsole: false,
-    });
+    this.instance = mount(app(), bufferEscapeSequences(stdin, guarded, this.backgroundQuery));
     if (this.theme.name === 'neutral' && !screenReader) this.backgroundQuery.sendOnce(stdout);
     this.options.watchdog?.start();
     this.instance.waitUntilExit().catch((error: Error) => this.onError(error));
@@ -167,16 +160,4 @@ export class TerminalHost {
     this.instance = null;
     this.options.watchdog?.stop();
   }
-}
-
-/**
- * Creates a stdout for Ink that reports the terminal's size but discards output, since frames go
- * through the frame buffer.
- */
-function createNullStdout(stdout: NodeJS.WriteStream): NodeJS.WriteStream {
-  return Object.defineProperties(new EventEmitter(), {
-    columns: { get: () => stdout.columns },
-    rows: { get: () => stdout.rows },
-    write: { value: () => true },
-  }) as unknown as NodeJS.WriteStream;
 }

@@ -1,19 +1,13 @@
-import { EventEmitter } from 'node:events';
 import type { FrameBuffer } from '../components/frame-buffer.ts';
-import type { Size } from '../session/screen-context.ts';
 
-/** Creates a frame buffer that records every frame, and a fake stdout for Ink. */
-export function createRecordingFrameBuffer(size: Size) {
+/** Creates a frame buffer that records every frame. */
+export function createRecordingFrameBuffer() {
   const frames: string[] = [];
   const frameBuffer: FrameBuffer = {
     draw: (frame) => void frames.push(frame.join('\n')),
     invalidate: () => {},
   };
-  const stdout = Object.assign(new EventEmitter(), {
-    columns: size.columns,
-    write: () => true,
-  }) as unknown as NodeJS.WriteStream;
-  return { ...frameBuffer, frames, stdout };
+  return { ...frameBuffer, frames };
 }
 
 /** Waits for React, which renders changes in a microtask. */

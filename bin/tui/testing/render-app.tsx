@@ -1,10 +1,10 @@
-import { render } from 'ink';
 import { onTestFinished } from 'vitest';
 import { detectTheme } from '../../theme/theme.ts';
 import { App } from '../app.tsx';
 import { createFixturePorts, type FixtureOptions, type FixturePorts } from '../fixture/ports.ts';
 import type { Size } from '../session/screen-context.ts';
 import { Session } from '../session/session.ts';
+import { mount } from '../terminal/mount.ts';
 import { fakeKeyboard } from './fake-keyboard.ts';
 import {
   createRecordingFrameBuffer,
@@ -64,21 +64,15 @@ export function renderApp(
     screenReader,
     reducedMotion: screenReader || env.REDUCED_MOTION === '1',
   });
-  const frameBuffer = createRecordingFrameBuffer(size);
+  const frameBuffer = createRecordingFrameBuffer();
   const keyboard = fakeKeyboard();
-  const instance = render(
+  const instance = mount(
     <App
       source={session}
       theme={detectTheme({ NO_COLOR: '1', ...env })}
       frameBuffer={frameBuffer}
     />,
-    {
-      stdin: keyboard.stdin,
-      stdout: frameBuffer.stdout,
-      debug: true,
-      exitOnCtrlC: false,
-      patchConsole: false,
-    },
+    keyboard.stdin,
   );
   onTestFinished(() => instance.unmount());
   session.start();
@@ -101,10 +95,7 @@ export function renderApp(
       return lastFrame();
     },
     type: keyboard.type,
-    resize: (newSize) => {
-      frameBuffer.stdout.columns = newSize.columns;
-      session.dispatch({ type: 'resized', size: newSize });
-    },
+    resize: (newSize) => session.dispatch({ type: 'resized', size: newSize }),
     frameCount: () => frameBuffer.frames.length,
     quitCount: () => terminalCalls.length,
   };
