@@ -30,7 +30,7 @@ function formatLicense(dir) {
 
 /** kubernetes-types declares Apache-2.0 without including the text, so use TypeScript's copy. */
 function standardText(license) {
-  const apache = 'node_modules/typescript/LICENSE.txt';
+  const apache = 'node_modules/typescript/LICENSE';
   return license === 'Apache-2.0' && existsSync(apache)
     ? readFileSync(apache, 'utf8')
     : `License: ${license}`;
