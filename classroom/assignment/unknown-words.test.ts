@@ -98,24 +98,27 @@ function isAccepted(read: (text: string) => unknown, text: string): boolean {
   }
 }
 
-it.each(readers)('never reads a time from %s with an unknown word in it', (_, read, valid) => {
-  expect(valid.filter((text) => !isAccepted(read, text))).toEqual([]);
-  const gap = fc.constantFrom(' ', '');
-  fc.assert(
-    fc.property(
-      fc.constantFrom(...valid),
-      unknownWord,
-      fc.nat(),
-      gap,
-      (text, word, seed, space) => {
-        const index = seed % (text.length + 1);
-        const changed = `${text.slice(0, index)}${space}${word} ${text.slice(index)}`.trim();
-        expect(isAccepted(read, changed), changed).toBe(false);
-      },
-    ),
-    { seed: 1, numRuns: 1000 },
-  );
-});
+it.each(readers)(
+  'never reads a time from %s with an unknown word in it',
+  async (_, read, valid) => {
+    expect(valid.filter((text) => !isAccepted(read, text))).toEqual([]);
+    const gap = fc.constantFrom(' ', '');
+    await fc.assert(
+      fc.property(
+        fc.constantFrom(...valid),
+        unknownWord,
+        fc.nat(),
+        gap,
+        (text, word, seed, space) => {
+          const index = seed % (text.length + 1);
+          const changed = `${text.slice(0, index)}${space}${word} ${text.slice(index)}`.trim();
+          expect(isAccepted(read, changed), changed).toBe(false);
+        },
+      ),
+      { seed: 1, numRuns: 1000 },
+    );
+  },
+);
 
 // 11 December 2026 is a Friday, which is "P" in Hungarian or Lithuanian and "pet" in Croatian.
 it.each(['11:59p', '11:59 PET'])("doesn't take the end of %s for a weekday", (time) => {

@@ -25,7 +25,7 @@ const toOneLine = (text: string) => text.replace(/[\t\n]/g, ' ');
 for (const [seed, options] of textSeeds)
   describe(`with any text (seed ${seed})`, options, () => {
     const check = (run: (texts: ClassTexts) => Promise<void>) =>
-      fc.assert(fc.asyncProperty(classTexts, run), { seed, numRuns: 40 });
+      fc.assert(fc.property(classTexts, run), { seed, numRuns: 40 });
 
     it("a week's CSV has one row per student, with their text", () =>
       check(async (texts) => {

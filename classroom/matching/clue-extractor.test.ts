@@ -201,9 +201,9 @@ function spellsAnotherName(generated: GeneratedClass, index: number): boolean {
   );
 }
 
-it('never assigns work to the wrong student, for any class and naming scheme', () => {
+it('never assigns work to the wrong student, for any class and naming scheme', async () => {
   let assignedCount = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(classes, (generated) => {
       const { enrolled, submitters, clues, before, after, gap } = generated;
       const roster = generated.names.map(

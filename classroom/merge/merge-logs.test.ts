@@ -25,10 +25,10 @@ function merge(mine: LogEntry[], theirs: LogEntry[], keep?: Side) {
 }
 
 /** Runs random changes and merges between three markers. `checkMerge` returns the merged log. */
-function checkSequences(
+async function checkSequences(
   subjects: readonly Pick<LogEntry, 'subject' | 'parent'>[],
   checkMerge: (mine: LogEntry[], theirs: LogEntry[], keep?: Side) => LogEntry[],
-): void {
+): Promise<void> {
   const step = fc.oneof(
     fc.record({ to: marker, about: fc.constantFrom(...subjects), value }),
     mergeStep,
@@ -44,12 +44,12 @@ function checkSequences(
       states.unshift(logs.with(next.to, log));
     }
   });
-  fc.assert(property, { numRuns: 300 });
+  await fc.assert(property, { numRuns: 300 });
 }
 
-it('loses nothing, revives nothing and converges in any sequence of changes and merges', () => {
+it('loses nothing, revives nothing and converges in any sequence of changes and merges', async () => {
   const subjects = [{ subject: 'points' }, { subject: 'comment' }];
-  checkSequences(subjects, (mine, theirs, keep) => {
+  await checkSequences(subjects, (mine, theirs, keep) => {
     const { log, conflicts } = merge(mine, theirs, keep);
     expect(merge(log, theirs)).toEqual({ log, conflicts });
     expect(merge(theirs, log).conflicts).toHaveLength(conflicts.length);
@@ -68,7 +68,7 @@ it('loses nothing, revives nothing and converges in any sequence of changes and 
   });
 });
 
-it("never lets one side's new value for a parent hide the other's for its child", () => {
+it("never lets one side's new value for a parent hide the other's for its child", async () => {
   const children = ['first', 'second'].map((subject) => ({ subject, parent: 'whole' }));
   const subjects = [{ subject: 'whole' }, ...children];
   const listValues = (log: LogEntry[]) =>
@@ -81,7 +81,7 @@ it("never lets one side's new value for a parent hide the other's for its child"
     isNewEntry(a, b, subjects[0]!) &&
     !listValues(b)[0] &&
     children.some((one) => isNewEntry(b, a, one));
-  checkSequences(subjects, (mine, theirs, keep) => {
+  await checkSequences(subjects, (mine, theirs, keep) => {
     const { log, conflicts } = merge(mine, theirs, keep);
     if (wouldHide(mine, theirs) || wouldHide(theirs, mine)) {
       expect(conflicts).toHaveLength(keep ? 0 : 1);

@@ -123,8 +123,9 @@ for (const [seed, options] of textSeeds)
       }));
   });
 
-describe('the class report', () => {
-  const [texts] = fc.sample(classTexts, { seed: 1, numRuns: 1 }).map(toPlainTexts) as [ClassTexts];
+describe('the class report', async () => {
+  const samples = await fc.sample(classTexts, { seed: 1, numRuns: 1 });
+  const [texts] = samples.map(toPlainTexts) as [ClassTexts];
   const withStudents = (changes: object): ClassTexts => {
     return { ...texts, students: texts.students.map((student) => ({ ...student, ...changes })) };
   };

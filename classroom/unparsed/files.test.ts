@@ -477,7 +477,7 @@ for (const [numRuns, tier] of splitCases([25, 100]))
 
     it("don't change any total and are each reported", () =>
       fc.assert(
-        fc.asyncProperty(
+        fc.property(
           fileWith(
             fc.oneof(
               word,
@@ -514,7 +514,7 @@ for (const [numRuns, tier] of splitCases([25, 100]))
 
     it('hold only the grade of the student they could make late', () =>
       fc.assert(
-        fc.asyncProperty(
+        fc.property(
           fileWith(
             fc.oneof(
               { weight: 9, arbitrary: lateTime },

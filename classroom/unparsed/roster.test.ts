@@ -547,7 +547,7 @@ for (const [numRuns, tier] of splitCases([20, 120]))
 
     it('an irrelevant column changes no total and raises no question', () =>
       fc.assert(
-        fc.asyncProperty(otherColumns, async (columns) => {
+        fc.property(otherColumns, async (columns) => {
           expect(await grade(rosterWith(...columns))).toMatchObject({
             totals: baseline,
             questions: [],
@@ -563,7 +563,7 @@ for (const [numRuns, tier] of splitCases([20, 120]))
         ...relevantColumns.filter(([name]) => name !== 'Slip days'),
       );
       return fc.assert(
-        fc.asyncProperty(
+        fc.property(
           detectableByCells,
           word,
           otherColumns,
@@ -599,17 +599,17 @@ for (const [numRuns, tier] of splitCases([20, 120]))
       );
       const cells = fc.array(cell, { minLength: 4, maxLength: 4 });
       return fc.assert(
-        fc.asyncProperty(
+        fc.property(
           header,
           cells,
-          fc.infiniteStream(fc.nat()),
+          fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }),
           async (name, values, picks) => {
             const text = rosterWith([name, values.join('|')]);
             const answers: string[] = [];
             let { questions } = await grade(text);
             while (listOffers(questions).length > 0) {
               const offers = listOffers(questions);
-              const [, answer] = offers[picks.next().value % offers.length]!;
+              const [, answer] = offers[picks.next().value! % offers.length]!;
               expect(answers).not.toContain(answer);
               answers.push(answer!);
               const before = questions;

@@ -264,7 +264,7 @@ describe('random calls', () => {
     const normalize = (request: ApiRequest) =>
       JSON.stringify(request).replace(/web\.\w{16}/, 'event');
     const outcomes = new Set<string>();
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.constantFrom(...Object.values(web)),
       changes,
       async (original, mutations) => {
@@ -288,7 +288,7 @@ describe('random calls', () => {
 
   it('rejects arbitrary JSON', async () => {
     const { codeOf } = setUp();
-    const property = fc.asyncProperty(fc.jsonValue(), async (call) => (await codeOf(call)) === 403);
+    const property = fc.property(fc.jsonValue(), async (call) => (await codeOf(call)) === 403);
     await fc.assert(property, { seed: 1, numRuns: 500 });
   });
 });

@@ -54,8 +54,8 @@ describe('for any three texts', () => {
   const line = fc.constantFrom('a', 'b', 'c', 'd', '');
   const text = fc.array(line, { maxLength: 12 }).map((lines) => lines.join('\n'));
 
-  it('returns the other side if one side is unchanged', () => {
-    fc.assert(
+  it('returns the other side if one side is unchanged', async () => {
+    await fc.assert(
       fc.property(text, text, (original, changed) => {
         expect(mergeThreeWay(original, original, changed)).toEqual({
           kind: 'merged',
@@ -70,8 +70,8 @@ describe('for any three texts', () => {
     );
   });
 
-  it('is symmetric', () => {
-    fc.assert(
+  it('is symmetric', async () => {
+    await fc.assert(
       fc.property(text, text, text, (old, mine, theirs) => {
         const merge = mergeThreeWay(old, mine, theirs);
         expect(mergeThreeWay(old, theirs, mine).kind).toBe(merge.kind);

@@ -23,8 +23,8 @@ const plainData = fc.anything({
 });
 
 describe('a value sent across the sandbox boundary', () => {
-  it('round-trips unchanged', () => {
-    fc.assert(
+  it('round-trips unchanged', async () => {
+    await fc.assert(
       fc.property(plainData, (value) => {
         expect(isDeepStrictEqual(roundTrip(value), value)).toBe(true);
       }),
@@ -156,8 +156,8 @@ describe('the decoder', () => {
     ),
   }));
 
-  it('throws nothing but WireError on hostile input', () => {
-    fc.assert(
+  it('throws nothing but WireError on hostile input', async () => {
+    await fc.assert(
       fc.property(wire, (hostile) => {
         const { trusted } = createConnectedSides();
         try {

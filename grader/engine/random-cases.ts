@@ -30,11 +30,11 @@ class CasesArbitrary<Case> extends fc.Arbitrary<Case[]> {
     return false;
   }
 
-  override shrink(_value: Case[], context: unknown): fc.Stream<fc.Value<Case[]>> {
+  override shrink(_value: Case[], context: unknown): IteratorObject<fc.Value<Case[]>> {
     const cases = (context ?? []) as fc.Value<Case>[];
     const [first] = cases;
-    if (!first) return fc.Stream.nil();
-    if (cases.length > 1) return fc.stream(cases.map((each) => joinCases([each])).values());
+    if (!first) return [].values();
+    if (cases.length > 1) return cases.values().map((each) => joinCases([each]));
     return this.arbitrary
       .shrink(first.value_, first.context)
       .map((smaller) => joinCases([smaller]));

@@ -23,7 +23,7 @@ const pieces = [
   ...['<b>', '&lt;', '&#45;', 'http://x.org', 'www.x.org', 'a@x.org', '1. ', '---', '**', '](x)'],
 ];
 
-it('renders any text literally in a paragraph, heading or table cell', () => {
+it('renders any text literally in a paragraph, heading or table cell', async () => {
   const texts = fc
     .array(fc.constantFrom(...pieces), { minLength: 1, maxLength: 8 })
     .map((parts) => parts.join('').replace(/ +/g, ' ').trim())
@@ -41,7 +41,7 @@ it('renders any text literally in a paragraph, heading or table cell', () => {
       expect(toPlainText(rendered)).toBe(text);
     }
   };
-  fc.assert(fc.property(texts, expectLiteral), { seed: 1, numRuns: 3000 });
+  await fc.assert(fc.property(texts, expectLiteral), { seed: 1, numRuns: 3000 });
 });
 
 it('preserves line breaks and paragraphs in a block quote', () => {

@@ -60,7 +60,7 @@ function getShared(progress: Progress): unknown {
   return JSON.parse(text, (_, value) => (Array.isArray(value) ? value.toSorted() : value));
 }
 
-it('merges to the same progress in any order, however often', () => {
+it('merges to the same progress in any order, however often', async () => {
   const property = fc.property(computer, computer, computer, (a, b, c) => {
     const ab = mergeProgress(a, b);
     const abc = mergeProgress(ab, c);
@@ -69,7 +69,7 @@ it('merges to the same progress in any order, however often', () => {
     expect(getShared(mergeProgress(a, a))).toEqual(getShared(a));
     expect(mergeProgress(abc, c)).toBe(abc);
   });
-  fc.assert(property, { seed: 1, numRuns: 400 });
+  await fc.assert(property, { seed: 1, numRuns: 400 });
 });
 
 it('keeps the earliest first answer and the latest last one', () => {

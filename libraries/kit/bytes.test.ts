@@ -20,9 +20,9 @@ describe('compareBytes', () => {
     expect(compareBytes('\u{1f600}', '\u{1f601}')).toBeLessThan(0);
   });
 
-  it('agrees with comparing the UTF-8 bytes', () => {
+  it('agrees with comparing the UTF-8 bytes', async () => {
     const text = fc.string({ unit: 'binary' });
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (a, b) => {
         const bytes = Buffer.compare(Buffer.from(a), Buffer.from(b));
         expect(Math.sign(compareBytes(a, b))).toBe(bytes);

@@ -23,11 +23,11 @@ describe('prefixEnd', () => {
     expect(prefixEnd('\ud7ff')).toBe('\ue000');
   });
 
-  it('bounds exactly the keys that have the prefix', () => {
+  it('bounds exactly the keys that have the prefix', async () => {
     const text = fc.string({ unit: 'binary', maxLength: 4 });
     const related = fc.tuple(text, text).map(([prefix, rest]) => ({ prefix, key: prefix + rest }));
     const either = fc.oneof(related, fc.record({ prefix: text, key: text }));
-    fc.assert(
+    await fc.assert(
       fc.property(either, ({ prefix, key }) => {
         const end = prefixEnd(prefix);
         const inside =

@@ -1,40 +1,42 @@
 // Fails any suite test that passes the reference solution input that can't occur in a real cluster.
 // Only vitest.suites.config.ts loads this, so it doesn't slow down learners.
-import type fastCheck from 'fast-check';
+import type * as fastCheck from 'fast-check';
 import { afterEach, vi } from 'vitest';
 import { takeSeedAsked } from '../../grader/engine/tools/suite-tools.ts';
 import { exemptions } from './exemptions.ts';
 import { setGenerating, takeViolations } from './watch-input.ts';
 
-type Property = fastCheck.IProperty<unknown>;
+type Property = fastCheck.Property<unknown>;
 
 vi.mock('fast-check', async (importOriginal) => {
-  const { default: fc } = await importOriginal<{ default: typeof fastCheck }>();
-  const assert = (property: Property, parameters?: fastCheck.Parameters<unknown>) => {
+  const fc = await importOriginal<typeof fastCheck>();
+  const assert = async (property: Property, parameters?: fastCheck.Parameters<unknown>) => {
     setGenerating(true);
     try {
-      fc.assert(property, parameters);
-      fc.check(forceShrinking(property), { numRuns: 1 });
+      await fc.assert(property, parameters);
+      // Without the default plugins, the forced failure isn't reported.
+      await fc.assert(property, { numRuns: 1, plugins: [forceShrinking], noDefaultPlugins: true });
     } finally {
       setGenerating(false);
     }
   };
-  return { default: { ...fc, assert } };
+  return { ...fc, assert };
 });
 
 /**
  * Forces fast-check to shrink. Learners see failures with shrunk input, which the reference
  * solution would otherwise never receive.
  */
-function forceShrinking(property: Property): Property {
+function forceShrinking(): fastCheck.PluginInstance<unknown> {
   const maxShrinkRuns = 60;
   let runs = 0;
-  const run = (input: unknown) => {
-    if (runs > maxShrinkRuns) return null;
-    property.run(input);
-    return runs++ % 3 === 0 ? { error: 'to be shrunk' } : null;
+  return {
+    decorateRun: (run) => async (input, context) => {
+      if (runs > maxShrinkRuns) return null;
+      await run(input, context);
+      return runs++ % 3 === 0 ? { error: 'to be shrunk' } : null;
+    },
   };
-  return Object.create(property, { run: { value: run } });
 }
 
 afterEach(({ task }) => {

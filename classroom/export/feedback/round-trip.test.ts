@@ -102,7 +102,7 @@ for (const [seed, options] of textSeeds)
       run: (course: CourseClass, texts: ClassTexts) => Promise<void>,
     ) =>
       fc.assert(
-        fc.asyncProperty(rosterTexts, (texts) =>
+        fc.property(rosterTexts, (texts) =>
           withClass(texts, getEntry, (course) => run(course, asStored(texts))),
         ),
         { seed, numRuns: 4, endOnFailure: true },

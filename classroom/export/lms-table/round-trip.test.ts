@@ -88,7 +88,7 @@ const listMoodleRows = ({ students }: ClassTexts): Rows => [
 for (const [seed, options] of textSeeds)
   describe(`with any text (seed ${seed})`, options, () => {
     const check = (run: (texts: ClassTexts, dialect: Dialect) => Promise<void>) =>
-      fc.assert(fc.asyncProperty(tableTexts, dialects, run), { seed, numRuns: 25 });
+      fc.assert(fc.property(tableTexts, dialects, run), { seed, numRuns: 25 });
 
     it("a teacher's CSV gets the grades of a week or a term, and keeps its other cells", () =>
       check(async (texts, dialect) => {

@@ -22,6 +22,6 @@ for (const [numRuns, tier] of splitCases([40, 300]))
       const part = (await import(join(folder, file))) as { MvccStore: new () => MultiVersionStore };
       expect(part.MvccStore).toBeDefined();
       // Load the module the same way as the cluster does.
-      expectSameAsSingleStore(narrowExports(part, types).MvccStore, 4, numRuns);
+      await expectSameAsSingleStore(narrowExports(part, types).MvccStore, 4, numRuns);
     },
   );

@@ -1,5 +1,6 @@
 // Entry point of the worker thread that runs suites. It blocks on the learner's code, which leaves
 // the main thread free to enforce time limits.
+import { setImmediate } from 'node:timers/promises';
 import { parentPort, workerData } from 'node:worker_threads';
 import { collectTestIds } from './collect-suite.ts';
 import { getKernelThreadId } from './kernel-thread-id.ts';
@@ -21,6 +22,9 @@ async function grade(command: GradeCommand): Promise<ThreadEvent> {
     getUsedMs: () => threadStatus.usedMs,
     onEarlyResult: (run) => emit({ type: 'early', run }),
   });
+  // If the suite didn't await a helper that failed, the unhandled rejection must stop this thread
+  // before it reports a pass.
+  await setImmediate();
   return { type: 'done', ...result };
 }
 

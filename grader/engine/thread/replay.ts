@@ -1,5 +1,3 @@
-import type fastCheck from 'fast-check';
-
 /**
  * Identifies one random input of a test: the zero-based index of the property, and fast-check's
  * path to the input.
@@ -14,10 +12,9 @@ let propertyIndex = 0;
 let lastFailure: Replay | null = null;
 
 /** Restricts tests to this one input from now on. Pass undefined to run all inputs again. */
-export function replayOnly(fc: typeof fastCheck, replay: Replay | undefined): void {
+export function replayOnly(replay: Replay | undefined): void {
   target = replay;
   propertyIndex = 0;
-  configureReplayPath(fc);
 }
 
 /** Call before each test, because properties are numbered per test. */
@@ -31,10 +28,9 @@ export function shouldSkipProperty(): boolean {
 }
 
 /** Call after each property, with the path to its minimal counterexample, if any. */
-export function recordProperty(fc: typeof fastCheck, path: string | null): void {
+export function recordProperty(path: string | null): void {
   lastFailure = path === null ? null : { property: propertyIndex, path };
   propertyIndex += 1;
-  configureReplayPath(fc);
 }
 
 /** Returns the replay for the last property's minimal counterexample, or null if it passed. */
@@ -42,10 +38,7 @@ export function getLastReplay(): Replay | null {
   return lastFailure;
 }
 
-function configureReplayPath(fc: typeof fastCheck): void {
-  const isNext = target !== undefined && propertyIndex === target.property;
-  // fast-check's types only allow `path` in a property's own parameters, but it honors the global
-  // one too.
-  const parameters = { path: isNext ? target!.path : undefined, endOnFailure: isNext };
-  fc.configureGlobal({ ...fc.readConfigureGlobal(), ...parameters });
+/** Returns the parameters that make fast-check replay the input, if it's the current property's. */
+export function getReplayParameters(): { path?: string; endOnFailure?: boolean } {
+  return target?.property === propertyIndex ? { path: target.path, endOnFailure: true } : {};
 }

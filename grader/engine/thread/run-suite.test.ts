@@ -45,12 +45,13 @@ async function run(source: string, options: Partial<SuiteRunOptions> = {}) {
   };
   const code = `const { crash, failToStart, loop, work } = require('#exercise/x');
     const { afterAll, beforeAll, describe, expect, it } = require('vitest');
+    const fc = require('fast-check');
     const fail = () => { throw new Error('a hook failed'); };
     const pass = () => {};
     const group = (name, ...tests) =>
       describe(name, () => tests.forEach((test, i) => it('test ' + i, test)));
     ${source}`;
-  const suite = { code, hash: hashText(code), tests: [], externals: [], inputs: {} };
+  const suite = { code, hash: hashText(code), tests: [], externals: ['fast-check'], inputs: {} };
   const { tests, problem } = await runSuite({
     suite,
     session,
@@ -133,6 +134,59 @@ it('skips the rest of a group after its first test fails when pointsOnly is set'
     'begun > b': 'failed',
     'begun > c': 'passed',
   });
+});
+
+describe('a property', () => {
+  const properties = `
+    const holds = fc.property(fc.nat(), () => true);
+    const fails = fc.property(fc.nat(), (n) => n < 7);
+    const failsLater = fc.property(fc.nat(), async (n) => n < 7);`;
+
+  it('decides the result of a test that awaits or returns it', async () => {
+    const { statuses } = await run(`${properties}
+      it('holds', async () => { await fc.assert(holds); });
+      it('fails', async () => { await fc.assert(fails); });
+      it('returned', () => fc.assert(fails));
+      it('async', () => fc.assert(failsLater).finally(pass));
+      it('no valid input', () => fc.assert(fc.property(fc.nat(), () => fc.pre(false))));`);
+    expect(statuses).toEqual({
+      holds: 'passed',
+      fails: 'failed',
+      returned: 'failed',
+      async: 'failed',
+      'no valid input': 'failed',
+    });
+  });
+
+  it.each([
+    ['holds', `it('a', () => { fc.assert(holds); });`],
+    ['fails', `it('a', () => { fc.assert(fails); });`],
+    ['is async', `it('a', async () => { fc.assert(failsLater); });`],
+    ['precedes a failure', `it('a', () => { fc.assert(holds); fail(); });`],
+    ['is in a helper', `it('a', () => { (async () => await fc.assert(holds))(); });`],
+    ['is in beforeAll', `beforeAll(() => { fc.assert(fails); }); it('a', pass);`],
+    ['is outside a test', `fc.assert(fails); it('a', pass);`],
+  ])("is a suite error if it isn't awaited and %s", async (_, source) => {
+    await expect(run(properties + source)).rejects.toThrow(
+      `the suite doesn't await fc.assert() in or before the test "a". Add "await"`,
+    );
+  });
+
+  it("is a suite error if afterAll doesn't await it", async () => {
+    const source = `${properties} it('a', pass); afterAll(() => { fc.assert(fails); });`;
+    await expect(run(source)).rejects.toThrow("doesn't await fc.assert() in or before a hook");
+  });
+
+  it("doesn't affect the next run if its suite failed to load", async () => {
+    await expect(run(`${properties} fc.assert(fails); fail();`)).rejects.toThrow('failed to load');
+    expect((await run(`it('a', pass);`)).statuses).toEqual({ a: 'passed' });
+  });
+});
+
+it("blames the suite, not the learner, for a sample that isn't awaited", async () => {
+  await expect(run(`it('a', () => { const [n] = fc.sample(fc.nat()); });`)).rejects.toThrow(
+    "the suite doesn't await fc.sample()",
+  );
 });
 
 describe('a loop or a crash', () => {

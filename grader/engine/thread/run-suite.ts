@@ -5,6 +5,7 @@ import { describeFailure, describeNotRun, describePass } from './describe-test.t
 import { getAbortReason, toLoadProblem } from './raw-problem.ts';
 import type { RawProblem, RawRun, RawTest } from './raw-run.ts';
 import { resetPropertyIndex } from './replay.ts';
+import { takeUnawaited } from './require-await.ts';
 import { runCoroutine } from './runner/coroutine.ts';
 import { flattenTests, type Group, skipAllExcept, type Test } from './runner/group.ts';
 import { type Failure, type RunListener, runTests } from './runner/run-tests.ts';
@@ -22,12 +23,14 @@ export async function runSuite(options: SuiteRunOptions): Promise<RawRun> {
   const run = new SuiteRun(options);
   run.loadLearnerFile();
   await runCoroutine(runTests(await run.collect(), run));
+  run.throwIfUnawaited();
   return run.snapshot();
 }
 
 class SuiteRun implements RunListener {
   stopped = false;
   private problem: RawProblem | null = null;
+  private unawaitedError: Error | undefined;
   private output = '';
   private tests: readonly Test[] = [];
   private hasReportedEarly = false;
@@ -54,6 +57,8 @@ class SuiteRun implements RunListener {
   async collect(): Promise<Group> {
     const { session, suite, require, only } = this.options;
     session.mayCall = false;
+    // A suite that failed to load earlier in this thread may have left calls behind.
+    takeUnawaited();
     try {
       const all = await collectSuite(() => runSuiteCode(suite.code, require));
       const selected = only === undefined ? all : skipAllExcept(all, only.id);
@@ -88,6 +93,8 @@ class SuiteRun implements RunListener {
   }
 
   onTestEnd(test: Test, failure: Failure | null): void {
+    this.stopIfUnawaited(`the test "${test.id}"`);
+    if (this.unawaitedError) return;
     const { lost, printed } = this.options.session;
     // Losing the sandbox fails the test, even if the test mistook that for the error it expected.
     const effectiveFailure = lost ? { error: lost } : failure;
@@ -104,6 +111,12 @@ class SuiteRun implements RunListener {
     const tests = flattenTests(group).filter(({ run }) => run);
     const notRun = tests.filter((test) => !this.results.has(test.id));
     this.fail(notRun.length > 0 ? notRun : tests.slice(-1), failure);
+  }
+
+  /** Throws if the suite didn't await one of fast-check's functions. Call this after the run. */
+  throwIfUnawaited(): void {
+    this.stopIfUnawaited('a hook');
+    if (this.unawaitedError) throw this.unawaitedError;
   }
 
   /** Returns the results so far. */
@@ -136,6 +149,16 @@ class SuiteRun implements RunListener {
     if (!isUrgent || this.hasReportedEarly) return;
     this.hasReportedEarly = true;
     this.options.onEarlyResult?.(this.snapshot());
+  }
+
+  /** Doesn't throw, because the runner would report the error as a failed test. */
+  private stopIfUnawaited(place: string): void {
+    const name = takeUnawaited();
+    if (!name) return;
+    this.stopped = true;
+    this.unawaitedError ??= new Error(
+      `the suite doesn't await ${name}() in or before ${place}. Add "await" before the call and before any helper that makes it, and make the test async.`,
+    );
   }
 
   private stopWith(problem: RawProblem | null): void {

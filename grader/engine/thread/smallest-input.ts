@@ -1,4 +1,4 @@
-import type fastCheck from 'fast-check';
+import type * as fastCheck from 'fast-check';
 import { shouldSkipProperty } from './replay.ts';
 
 /** What the current test has recorded so far. The learner sees it if the test fails. */
@@ -9,36 +9,32 @@ export interface TestLog {
   readonly isSandboxLost: boolean;
 }
 
-let testLog: TestLog;
-let installed = false;
+type Outcome = Awaited<ReturnType<fastCheck.Property<unknown>['run']>>;
 
 /**
- * Makes a failing property report the log of its minimal counterexample, not of the inputs that
- * fast-check tries after it while shrinking.
+ * Returns a plugin that makes a failing property report the log of its minimal counterexample, not
+ * of the inputs that fast-check tries after it while shrinking. Each failing input is smaller than
+ * the previous one, so the last one's log is restored at the end.
  */
-export function reportSmallestInput(fc: typeof fastCheck, log: TestLog): void {
-  testLog = log;
-  // A fast-check plugin stays installed for all gradings in this thread.
-  if (!installed) fc.installGlobalPlugin(smallestInputPlugin);
-  installed = true;
-}
-
-/**
- * Each failing input is smaller than the previous one, so the last one's log is restored at the
- * end.
- */
-const smallestInputPlugin: fastCheck.Plugin<unknown> = () => {
-  const restoreInitial = testLog.snapshot();
-  let restoreReported = restoreInitial;
-  return {
-    decorateRun: (run) => (input) => {
-      if (testLog.isSandboxLost || shouldSkipProperty()) return null;
-      restoreInitial();
-      const outcome = run(input);
+export function reportSmallestInput(testLog: TestLog): fastCheck.Plugin<unknown> {
+  return () => {
+    const restoreInitial = testLog.snapshot();
+    let restoreReported = restoreInitial;
+    const keepLogIfFailed = (outcome: Outcome) => {
       if (testLog.isSandboxLost || (outcome && 'error' in outcome))
         restoreReported = testLog.snapshot();
       return outcome;
-    },
-    afterAll: () => restoreReported(),
+    };
+    return {
+      decorateRun: (run) => (input, context) => {
+        if (testLog.isSandboxLost || shouldSkipProperty()) return null;
+        restoreInitial();
+        const outcome = run(input, context);
+        return outcome && 'then' in outcome
+          ? outcome.then(keepLogIfFailed)
+          : keepLogIfFailed(outcome);
+      },
+      afterAll: () => restoreReported(),
+    };
   };
-};
+}

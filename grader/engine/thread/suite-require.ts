@@ -1,13 +1,12 @@
 import * as kit from 'course/kit';
-import type fastCheck from 'fast-check';
 import type { Require } from '../../bundle/run-code.ts';
-import { PropertyFailure } from '../../verdict/explain-error.ts';
 import * as suiteTools from '../tools/suite-tools.ts';
 import { createSuiteExpect } from './expect/suite-expect.ts';
 import type { SuiteCode } from './protocol.ts';
-import { type Replay, recordProperty, replayOnly } from './replay.ts';
+import type { Replay } from './replay.ts';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, it } from './runner/define-tests.ts';
-import { reportSmallestInput, type TestLog } from './smallest-input.ts';
+import type { TestLog } from './smallest-input.ts';
+import { loadSuiteFastCheck } from './suite-fast-check.ts';
 
 let vitest: Record<string, unknown> | undefined;
 
@@ -37,15 +36,12 @@ export async function createSuiteRequire(
   replay?: Replay,
 ): Promise<Require> {
   const fc = suite.externals.includes('fast-check')
-    ? (await import('fast-check')).default
+    ? await loadSuiteFastCheck(seed, testLog, replay)
     : undefined;
-  if (fc) configureFastCheck(fc, seed);
-  if (fc) replayOnly(fc, replay);
-  if (fc && testLog) reportSmallestInput(fc, testLog);
   suiteTools.setSeed(seed);
   return (name) => {
     if (name === 'vitest') return getSuiteVitest();
-    if (name === 'fast-check' && fc) return toEsModule(fc);
+    if (name === 'fast-check' && fc) return fc;
     if (name === 'course/kit') return plainKit;
     if (name === '#suite') return plainTools;
     if (name.startsWith('#exercise/')) return exercise;
@@ -53,35 +49,4 @@ export async function createSuiteRequire(
       `a suite may not import ${name}: only vitest, fast-check, course/kit, #suite, #exercise/..., #reference/... and its own files are allowed`,
     );
   };
-}
-
-let fastCheckModule: object | undefined;
-
-/**
- * Wraps fast-check for a compiled suite. The exports go on the prototype, because esbuild's interop
- * copies a module's own properties for every file that imports it: 150 properties, several times
- * per grading.
- */
-function toEsModule(fc: typeof fastCheck): object {
-  fastCheckModule ??= Object.create(
-    { ...fc },
-    { __esModule: { value: true }, default: { value: fc } },
-  ) as object;
-  return fastCheckModule;
-}
-
-/** Seeds fast-check and makes it throw a PropertyFailure when a property fails. */
-function configureFastCheck(fc: typeof fastCheck, seed: number): void {
-  fc.configureGlobal({
-    seed,
-    reporter: (run) => {
-      recordProperty(fc, run.counterexamplePath);
-      if (!run.failed) return;
-      const inputs = run.counterexample as unknown[] | null | undefined;
-      if (!inputs)
-        throw new Error(fc.defaultReportMessage(run) ?? 'a property could not be checked');
-      const input = inputs.length === 1 ? inputs[0] : inputs;
-      throw new PropertyFailure(input, run.errorInstance);
-    },
-  });
 }

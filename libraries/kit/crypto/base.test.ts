@@ -40,8 +40,8 @@ describe('base64', () => {
     expect(base64(bytes)).toBe('A+z/4ME=');
   });
 
-  it('round-trips any bytes and agrees with Node', () => {
-    fc.assert(
+  it('round-trips any bytes and agrees with Node', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
         expect(fromBase64(base64(bytes))).toEqual(bytes);
         expect(fromBase64url(base64url(bytes))).toEqual(bytes);

@@ -84,12 +84,12 @@ describe('formatQuantity', () => {
     );
   });
 
-  it('round-trips any value through parseQuantity', () => {
+  it('round-trips any value through parseQuantity', async () => {
     const amounts: fc.Arbitrary<Amount> = fc.record({
       nano: fc.bigInt({ min: -(10n ** 27n), max: 10n ** 27n }),
       format: fc.constantFrom<QuantityFormat>('DecimalSI', 'BinarySI', 'DecimalExponent'),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(amounts, (amount) => {
         expect(parseQuantity(formatQuantity(amount)).nano).toBe(amount.nano);
       }),

@@ -15,7 +15,7 @@ afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 const suite = `
 import { keyOf } from 'course/kit';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chooseNode } from '#exercise/start/warm-up';
 import { FakeCluster } from '#suite';
@@ -25,9 +25,9 @@ describe.each([
   'A node that is not ready gets no Pods',
   'If no node is ready, the Pod waits',
 ])('%s', () => {
-  it('chooses the only node', () => {
+  it('chooses the only node', async () => {
     const name = keyOf(new FakeCluster().client.create('nodes', { metadata: { name: 'a' } }));
-    const [pods] = fc.sample(fc.nat(9), 1);
+    const [pods] = await fc.sample(fc.nat(9), { numRuns: 1 });
     expect(chooseNode([{ name, pods, ready: true }])).toBe('a');
   });
 });`;

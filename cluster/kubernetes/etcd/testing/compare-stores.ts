@@ -72,7 +72,11 @@ const reopen = fc.constant('reopen' as const);
  * Property test: a RegionStore that is saved and reopened at random must behave like a single store
  * that is compacted at those points. Regions with more than `maxVersions` versions are split.
  */
-export function expectSameAsSingleStore(Store: Store, maxVersions: number, numRuns = 300): void {
+export async function expectSameAsSingleStore(
+  Store: Store,
+  maxVersions: number,
+  numRuns = 300,
+): Promise<void> {
   const operation = fc.oneof(
     put,
     put,
@@ -104,7 +108,7 @@ export function expectSameAsSingleStore(Store: Store, maxVersions: number, numRu
       expect(reopened.size.inUse).toBe(fresh.size.inUse);
     },
   );
-  fc.assert(property, { seed: 1, numRuns });
+  await fc.assert(property, { seed: 1, numRuns });
 }
 
 function snapshotAndCompact(regionStore: MultiVersionStore, control: MultiVersionStore) {

@@ -15,12 +15,12 @@ it('decodes an invalid byte as a lone surrogate', () => {
   );
 });
 
-it('round-trips any bytes', () => {
+it('round-trips any bytes', async () => {
   const edgeBytes = fc.constantFrom(
     ...[0x41, 0x80, 0x9f, 0xbf, 0xc3, 0xe0, 0xed, 0xf0, 0xf4, 0xff],
   );
   const bytes = fc.array(fc.oneof(edgeBytes, fc.nat(255)), { maxLength: 20, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, (list) => {
       const text = decodeText(Buffer.from(list));
       expect([...encodeText(text)]).toEqual(list);

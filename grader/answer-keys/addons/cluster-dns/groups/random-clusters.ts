@@ -56,7 +56,7 @@ const anyCase: fc.Arbitrary<Case> = fc.record({
 
 /** Tests random clusters in which many names share a prefix (rules 1 to 13). */
 export function testRandomClusters(): void {
-  it('answers random queries in random clusters', () => {
+  it('answers random queries in random clusters', async () => {
     const property = fc.property(casesOf(anyCase, 5), (cases) => {
       for (const { questions, ...objects } of cases) {
         const { query, listers } = createDnsServer(toClusterState(objects));
@@ -68,7 +68,7 @@ export function testRandomClusters(): void {
         }
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 

@@ -33,7 +33,7 @@ function anyChart(name: string, ...subcharts: fc.Arbitrary<Chart>[]): fc.Arbitra
 
 /** Tests random nested charts with several layers of values (rules 6 to 11). */
 export function testRandomCharts(): void {
-  it('computes the values of random charts', () => {
+  it('computes the values of random charts', async () => {
     const shop = anyChart('shop', anyChart('db', anyChart('disk')), anyChart('image2'));
     const property = fc.property(casesOf(fc.tuple(shop, anyTable(2)), 10), (cases) => {
       const results = callAll(cases.map((args) => ({ on: chartValues, args })));
@@ -42,7 +42,7 @@ export function testRandomCharts(): void {
           reference.chartValues(...args),
         );
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 
@@ -65,7 +65,7 @@ const anyObject: fc.Arbitrary<ReleaseObject> = fc
 
 /** Tests random releases whose objects have similar names (rules 12 to 14). */
 export function testRandomReleases(): void {
-  it('plans upgrades between random releases', () => {
+  it('plans upgrades between random releases', async () => {
     const selector = ({ apiVersion = '', kind, metadata: { namespace, name } }: ReleaseObject) =>
       [apiVersion.replace(/\/?v\d$/, ''), kind, namespace, name].join(' ');
     const objects = fc.uniqueArray(anyObject, { selector, maxLength: 16 });
@@ -76,6 +76,6 @@ export function testRandomReleases(): void {
           reference.planUpgrade(...args),
         );
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

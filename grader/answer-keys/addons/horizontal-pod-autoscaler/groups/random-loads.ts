@@ -39,7 +39,7 @@ const anyCase: fc.Arbitrary<Case> = fc
  * Tests realistic sets of Pods: many, of different sizes, and some without metrics (rules 4 to 7).
  */
 export function testRandomLoads(): void {
-  it('handles random sets of Pods', () => {
+  it('handles random sets of Pods', async () => {
     const property = fc.property(casesOf(anyCase, 60), (cases) => {
       const results = callAll(cases.map((args) => ({ on: replicasForMetric, args })));
       for (const [i, testCase] of cases.entries()) {
@@ -49,7 +49,7 @@ export function testRandomLoads(): void {
         expect(results[i], `Rules 7, 5 and 6: ${describeRatios(pods, target)}`).toBe(expected);
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 

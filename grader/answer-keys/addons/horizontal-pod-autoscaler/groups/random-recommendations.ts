@@ -31,7 +31,7 @@ const anyHistory: fc.Arbitrary<History> = fc.record({
 
 /** Tests long-lived windows with realistic timestamps (rules 10 and 11). */
 export function testRandomRecommendations(): void {
-  it('handles random recommendations at random times', () => {
+  it('handles random recommendations at random times', async () => {
     const property = fc.property(casesOf(anyHistory, 30), (histories) => {
       for (const [i, results] of replayHistories(histories).entries()) {
         const { current, start } = histories[i]!;
@@ -41,7 +41,7 @@ export function testRandomRecommendations(): void {
         expectHighest([current, start], calls, results, expected);
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 
   it('discards expired recommendations', () => {

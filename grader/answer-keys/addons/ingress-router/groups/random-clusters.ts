@@ -72,7 +72,7 @@ const anyCase: fc.Arbitrary<Case> = fc.record({
 
 /** Tests random clusters in which many hosts, paths and names share a prefix (all rules). */
 export function testRandomClusters(): void {
-  it('routes random requests with random Ingresses', () => {
+  it('routes random requests with random Ingresses', async () => {
     const property = fc.property(casesOf(anyCase, 20), (cases) => {
       const calls = cases.flatMap(({ ingresses, requests }) => {
         const built: Ingress[] = ingresses.map((each) => ingress(...each));
@@ -89,6 +89,6 @@ export function testRandomClusters(): void {
         );
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

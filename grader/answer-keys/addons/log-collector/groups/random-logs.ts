@@ -23,20 +23,20 @@ const anyTag = oneOf(['F', 'P', 'P:a', 'F:P', 'p']);
 
 /** Tests parsing random lines with tricky text (rules 1 to 3). */
 export function testRandomLines(): void {
-  it('parses random lines', () => {
+  it('parses random lines', async () => {
     const anyLine = fc.tuple(anyStream, anyTag, anyText).map((words) => [time, ...words].join(' '));
     const property = fc.property(casesOf(anyLine, 40), (lines) => {
       const results = callAll(lines.map((line) => ({ on: parseLine, args: [line] })));
       for (const [i, line] of lines.entries())
         expect(results[i], 'Rules 1 to 3').toEqual(reference.parseLine(line));
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 
 /** Tests joining random pieces from both streams (rules 4 to 6). */
 export function testRandomPieces(): void {
-  it('joins random pieces', () => {
+  it('joins random pieces', async () => {
     const anyPiece: fc.Arbitrary<LogPiece> = fc.record({
       time: oneOf(['09:01', '09:02', '09:00']),
       stream: anyStream,
@@ -51,13 +51,13 @@ export function testRandomPieces(): void {
       for (const [i, args] of cases.entries())
         expect(results[i], 'Rules 4 and 5').toEqual(reference.joinPieces(...args));
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 
 /** Tests random files whose IDs share a prefix, as inode numbers do (rules 7 to 9). */
 export function testRandomFiles(): void {
-  it('finds the next place in random files', () => {
+  it('finds the next place in random files', async () => {
     const ids = ['12', '123', '1', '2', '1234', '23'];
     const anyCheckpoint = fc.record({
       file: oneOf(ids),
@@ -72,7 +72,7 @@ export function testRandomFiles(): void {
       for (const [i, args] of cases.entries())
         expect(results[i], 'Rules 7 to 9').toEqual(reference.nextPlace(...args));
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 
@@ -86,7 +86,7 @@ type Event = 'collect' | 'rotate' | 'restart' | 'crash' | 'refuse' | readonly [s
  * Tests the whole collector with random writes, rotations, crashes and rejections (rules 10 to 14).
  */
 export function testRandomEvents(): void {
-  it('handles random sequences of events', () => {
+  it('handles random sequences of events', async () => {
     const anyWrite = fc.tuple(oneOf(['web', 'web2']), oneOf(['F one', 'F one', 'P tw', 'F o']));
     const anyEvent: fc.Arbitrary<Event> = fc.oneof(
       { weight: 2, arbitrary: anyWrite },
@@ -102,7 +102,7 @@ export function testRandomEvents(): void {
         ).toEqual(expected);
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 

@@ -8,7 +8,7 @@ import { createRequest, expectCalls, expectLabels, FakePlugins, labelsOf } from 
 
 /** Compares random chains of mutating plugins with a model (rules 1 to 5). */
 export function testRandomChains(): void {
-  it('handles random chains of plugins', () => {
+  it('handles random chains of plugins', async () => {
     const property = fc.property(anyChain, (specs) => {
       const [plugins, model] = [new FakePlugins(), new FakePlugins()];
       attachCalls(() => [
@@ -21,7 +21,7 @@ export function testRandomChains(): void {
       expectCalls(plugins, 'Rule 4').toEqual(model.calls);
       expectLabels(object, 'Rules 3 and 4').toEqual(labels);
     });
-    fc.assert(property, { numRuns: 40 });
+    await fc.assert(property, { numRuns: 40 });
   });
 }
 

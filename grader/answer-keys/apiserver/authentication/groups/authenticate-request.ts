@@ -188,7 +188,7 @@ export function testAuthenticateRequest(): void {
     ).toBe(unauthorized);
   });
 
-  it('agrees with a simple model on whether any request is authenticated, anonymous or rejected', () => {
+  it('agrees with a simple model on whether any request is authenticated, anonymous or rejected', async () => {
     const property = fc.property(casesOf(anyRequest, 40), (requests) => {
       const calls = requests.map(({ credentials, anonymous }) => [
         { ...config, bootstrapSecrets, anonymous },
@@ -201,6 +201,6 @@ export function testAuthenticateRequest(): void {
           expectedOutcome(request),
         );
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

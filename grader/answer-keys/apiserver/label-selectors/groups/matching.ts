@@ -242,7 +242,7 @@ export function testMatching(): void {
     expect(holds(acme, 'constructor', '=', 'acme'), 'Rule 5').toBe(true);
   });
 
-  it('agrees with a set-based model on random selectors', () => {
+  it('agrees with a set-based model on random selectors', async () => {
     const property = fc.property(casesOf(fc.tuple(anyLabelSets, anySelector), 60), (cases) => {
       const calls = cases.flatMap(([all, { requirements }]) =>
         all.map((labels) => ({ all, requirements, labels })),
@@ -255,6 +255,6 @@ export function testMatching(): void {
           selectByRequirements(all, requirements).includes(labels),
         );
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

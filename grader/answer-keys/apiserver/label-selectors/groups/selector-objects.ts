@@ -176,7 +176,7 @@ export function testSelectorObjects(): void {
     ).toBe(true);
   });
 
-  it('matches random selector objects against labels that satisfy every entry', () => {
+  it('matches random selector objects against labels that satisfy every entry', async () => {
     const property = fc.property(casesOf(anySelectorObject, 800), (cases) => {
       const results = callAll(
         cases.map(([labels, selector]) => ({ on: matchesSelector, args: [selector, labels] })),
@@ -186,7 +186,7 @@ export function testSelectorObjects(): void {
           selectBySelector([labels], selector).length === 1,
         );
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 
   it("doesn't modify the selector or the labels", () => {

@@ -96,7 +96,7 @@ export function testSets(): void {
     ).toEqual([requirement('app', 'in', 'web')]);
   });
 
-  it('parses random selectors correctly, even after a rejected one', () => {
+  it('parses random selectors correctly, even after a rejected one', async () => {
     const property = fc.property(
       casesOf(fc.tuple(anyInvalidSelector, anySelector), 100),
       (cases) => {
@@ -111,6 +111,6 @@ export function testSets(): void {
           ).toEqual(requirements);
       },
     );
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

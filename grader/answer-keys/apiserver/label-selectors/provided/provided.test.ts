@@ -62,11 +62,11 @@ describe('Parsing', () => {
     expect(keysOf('x<9223372036854775807')).toEqual(['x']);
   });
 
-  it('rejects a syntax error after any valid prefix', () => {
+  it('rejects a syntax error after any valid prefix', async () => {
     const property = fc.property(anyInvalidSelector, (text) => {
       expect(() => parseSelector(text)).toThrow(SelectorSyntaxError);
     });
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 });
 
@@ -151,10 +151,10 @@ describe('Formatting', () => {
     expect(requirements).toEqual([requirement('x', 'in', 'b', 'a', 'C')]);
   });
 
-  it('round-trips random requirements through formatting and parsing', () => {
+  it('round-trips random requirements through formatting and parsing', async () => {
     const property = fc.property(anySelector, ({ requirements }) => {
       expect(parseSelector(formatSelector(requirements))).toEqual(requirements);
     });
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 });

@@ -65,7 +65,7 @@ function expectResults(
 
 /** Tests JSON merge patch with random objects (rules 1 to 4). */
 export function testRandomMergePatches(): void {
-  it('follows rules 1 to 4 for random objects and patches', () => {
+  it('follows rules 1 to 4 for random objects and patches', async () => {
     const property = fc.property(
       casesOf(fc.tuple(anyOriginal, anyObject([removed], [])), 30),
       (cases) => {
@@ -73,7 +73,7 @@ export function testRandomMergePatches(): void {
         expectResults(mergePatch, cases, expected, 'Rules 1 to 4');
       },
     );
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 
@@ -81,7 +81,7 @@ export function testRandomMergePatches(): void {
 export function testRandomStrategicPatches(): void {
   const directives = [{ $patch: 'delete' }];
 
-  it('follows rules 5 to 12 for random objects and patches', () => {
+  it('follows rules 5 to 12 for random objects and patches', async () => {
     const property = fc.property(
       casesOf(fc.tuple(anyOriginal, anyObject([removed], directives)), 40),
       (cases) => {
@@ -90,6 +90,6 @@ export function testRandomStrategicPatches(): void {
         expectResults(strategicMergePatch, calls, expected, 'Rules 5 to 12');
       },
     );
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

@@ -8,7 +8,7 @@ import { allowedField, attachRequest } from './expect-decisions.ts';
 
 /** Compares the decisions for random clusters and requests with a model. */
 export function testRandomRequests(): void {
-  it('agrees with a full list of grants for random clusters', () => {
+  it('agrees with a full list of grants for random clusters', async () => {
     const property = fc.property(random.clusters, random.requests, (cluster, requests) => {
       const authorizer = createFastAuthorizer(cluster);
 
@@ -26,6 +26,6 @@ export function testRandomRequests(): void {
         );
       }
     });
-    fc.assert(property, { numRuns: 25 });
+    await fc.assert(property, { numRuns: 25 });
   });
 }

@@ -8,7 +8,7 @@ import { createReferenceAuthorizer } from './reference-authorizer.ts';
 
 /** Compares `rulesFor` and `uncoveredRules` with the model on random input. */
 export function testRandomRules(): void {
-  it("lists a user's rules in random clusters", () => {
+  it("lists a user's rules in random clusters", async () => {
     const property = fc.property(
       random.clusters,
       random.usersAndNamespaces,
@@ -19,15 +19,15 @@ export function testRandomRules(): void {
         expect(actual, why).toEqual(model.expectedRules(cluster, user, namespace));
       },
     );
-    fc.assert(property, { seed: 1, numRuns: 200 });
+    await fc.assert(property, { seed: 1, numRuns: 200 });
   });
 
-  it('finds the uncovered permissions of random rules', () => {
+  it('finds the uncovered permissions of random rules', async () => {
     const property = fc.property(random.rules, random.rules, (owned, wanted) => {
       const why = `owned ${formatRules(owned)}\nwanted ${formatRules(wanted)}\nuncovered`;
       const actual = model.formatPermissions(uncoveredRules(owned, wanted));
       expect(actual, why).toEqual(model.uncoveredPermissions(owned, wanted));
     });
-    fc.assert(property, { seed: 1, numRuns: 400 });
+    await fc.assert(property, { seed: 1, numRuns: 400 });
   });
 }

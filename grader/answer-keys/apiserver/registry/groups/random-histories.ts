@@ -17,7 +17,7 @@ import { createRegistryOn } from './harness.ts';
 
 /** Tests all the rules together by comparing random request histories with a model. */
 export function testRandomHistories(): void {
-  it('agrees with a simple model on random requests, and a watch reports every change', () => {
+  it('agrees with a simple model on random requests, and a watch reports every change', async () => {
     const property = fc.property(anyHistory, anyView, (history, view) => {
       const store = new TestEtcd();
       const strategy = {
@@ -61,7 +61,7 @@ export function testRandomHistories(): void {
         `Rules 8 to 12: A client calls watch(${formatArgs(args.watch)}) after ${watchIndex} of these requests. Compared: the client's objects after it applies every event`,
       ).toEqual(visible);
     });
-    fc.assert(property, { numRuns: 10 });
+    await fc.assert(property, { numRuns: 10 });
   });
 
   const formatArgs = (args: readonly unknown[]) =>

@@ -46,12 +46,12 @@ const request = fc
 
 /** Compares random requests with the reference solution (rules 1 to 9). */
 export function testRandomRequests(): void {
-  it('follows rules 1 to 9 for random requests', () => {
+  it('follows rules 1 to 9 for random requests', async () => {
     const property = fc.property(casesOf(request, 60), (requests) => {
       const results = callAll(requests.map((args) => ({ on: parseRequestInfo, args })));
       for (const [i, [method, url]] of requests.entries())
         expect(results[i], 'Rules 1 to 9').toEqual(reference.parseRequestInfo(method, url));
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

@@ -57,8 +57,8 @@ function describeCluster([nodes, pods]: Cluster): string {
 
 /** Compares `planPods` with the reference solution on random nodes and Pods. */
 export function testRandomPlans(): void {
-  it('plans correctly for random nodes and Pods (rules 1 to 10)', () => {
-    fc.assert(fc.property(clusters, checkPlans), { numRuns: 1 });
+  it('plans correctly for random nodes and Pods (rules 1 to 10)', async () => {
+    await fc.assert(fc.property(clusters, checkPlans), { numRuns: 1 });
   });
 }
 

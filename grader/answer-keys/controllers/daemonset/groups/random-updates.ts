@@ -44,8 +44,8 @@ function describeUpdate([pods, maxUnavailable]: Update): string {
 
 /** Compares `podsToReplace` with the reference solution on random Pods. */
 export function testRandomUpdates(): void {
-  it('replaces the right Pods in random updates (rules 13 and 14)', () => {
-    fc.assert(fc.property(updates, checkUpdates), { numRuns: 1 });
+  it('replaces the right Pods in random updates (rules 13 and 14)', async () => {
+    await fc.assert(fc.property(updates, checkUpdates), { numRuns: 1 });
   });
 }
 

@@ -251,11 +251,11 @@ export function testRecreate(): void {
       ]);
     });
 
-    it('handles random namespaces, names and numbers of Pods', () => {
+    it('handles random namespaces, names and numbers of Pods', async () => {
       const property = fc.property(casesOf(anyRecreateCases, 8), (cases) => {
         for (const sequence of cases) expectRecreateCases(sequence);
       });
-      fc.assert(property, { numRuns: 1 });
+      await fc.assert(property, { numRuns: 1 });
     });
 
     it('never runs two versions at once', () => {

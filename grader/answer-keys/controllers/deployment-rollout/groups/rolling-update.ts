@@ -170,7 +170,7 @@ export function testRollingUpdate(): void {
       expect(violations, 'Compared: the states with over 5 Pods, or under 3 available').toEqual([]);
     });
 
-    it('completes random rollouts without ever exceeding the limits', () => {
+    it('completes random rollouts without ever exceeding the limits', async () => {
       const property = fc.property(casesOf(anyRolloutPlan, 10), (plans) => {
         const rollouts = plans.map((plan) => new Rollout(plan));
         attachCalls(() => rollouts.map((rollout) => rollout.describeHistory()));
@@ -180,7 +180,7 @@ export function testRollingUpdate(): void {
             'complete',
           );
       });
-      fc.assert(property, { numRuns: 1 });
+      await fc.assert(property, { numRuns: 1 });
     });
   });
 }

@@ -233,7 +233,7 @@ export function testScalingDown(): void {
       expect(args, 'Rule 7. Compared: the arguments after the call').toEqual(inputs);
     });
 
-    it('returns the right sizes for random inputs', () => {
+    it('returns the right sizes for random inputs', async () => {
       const property = fc.property(anySnapshots, (snapshots) => {
         const argLists = snapshots.map((snapshot) => [
           deploymentOf(snapshot),
@@ -247,7 +247,7 @@ export function testScalingDown(): void {
           );
         }
       });
-      fc.assert(property, { numRuns: 1 });
+      await fc.assert(property, { numRuns: 1 });
     });
   });
 }

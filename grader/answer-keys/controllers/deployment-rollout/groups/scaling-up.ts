@@ -120,7 +120,7 @@ export function testScalingUp(): void {
       ).toBe(2);
     });
 
-    it('returns the right size for random inputs', () => {
+    it('returns the right size for random inputs', async () => {
       const property = fc.property(anySnapshots, (snapshots) => {
         const argLists = snapshots.map((snapshot) => [
           deploymentOf(snapshot),
@@ -132,7 +132,7 @@ export function testScalingUp(): void {
           expect(size, message).toBe(modelNewSize(rolling, young.size, olds));
         }
       });
-      fc.assert(property, { numRuns: 1 });
+      await fc.assert(property, { numRuns: 1 });
     });
   });
 }

@@ -251,7 +251,7 @@ describe('resizedSizes', () => {
     });
   });
 
-  it('matches the model for random sizes', () => {
+  it('matches the model for random sizes', async () => {
     const anyResize = fc.record({
       snapshot: anySnapshot,
       running: fc.integer({ min: 0, max: 20 }),
@@ -277,7 +277,7 @@ describe('resizedSizes', () => {
         applySizes(expected, sets),
       );
     });
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 
   it('tolerates missing fields', () => {

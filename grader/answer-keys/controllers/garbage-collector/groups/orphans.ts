@@ -133,7 +133,7 @@ export function testOrphans(): void {
     ]);
   });
 
-  it('handles random ownership graphs and deletions', () => {
+  it('handles random ownership graphs and deletions', async () => {
     const property = fc.property(casesOf(anyDeletionScenario, 5), (scenarios) => {
       for (const scenario of scenarios) {
         const expected = runDeletionScenario(reference.GarbageCollector, scenario);
@@ -144,6 +144,6 @@ export function testOrphans(): void {
         );
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

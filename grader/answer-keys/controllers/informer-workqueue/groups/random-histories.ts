@@ -22,7 +22,7 @@ const history = fc.record({ before: changes, missed: changes, after: changes });
 
 /** Tests the informer on random histories in which the watch misses some changes. */
 export function testRandomHistories(): void {
-  it('the cache and the handler converge on the server state, whichever events were missed', () => {
+  it('the cache and the handler converge on the server state, whichever events were missed', async () => {
     const property = fc.property(casesOf(history, 60), (cases) => {
       const plans = cases.map(planPolls);
       const results = runHistories(
@@ -44,7 +44,7 @@ export function testRandomHistories(): void {
         expect(replayHandlerCalls(handlerCalls), message).toEqual(objects);
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 

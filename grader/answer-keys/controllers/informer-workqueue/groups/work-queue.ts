@@ -212,7 +212,7 @@ export function testRandomQueueCalls(): void {
     { weight: 1, arbitrary: fc.constant(length) },
   );
 
-  it('matches a simple model on random calls', () => {
+  it('matches a simple model on random calls', async () => {
     const anyCalls = fc.array(anyCall, { maxLength: 16, size: 'max' });
     const property = fc.property(casesOf(anyCalls, 60), (cases) => {
       // A failure shrinks to a single case. Run it on an ordinary queue, so that it's reported like
@@ -220,6 +220,6 @@ export function testRandomQueueCalls(): void {
       for (const calls of cases.length > 1 ? findFailingCases(cases) : cases)
         expectResults(createQueue(), calls, getModelResults(calls), 'Rules 9 to 12');
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

@@ -9,7 +9,7 @@ type Fn<Args extends unknown[], Result> = (...args: Args) => Result;
  * Checks that `graded` and `reference` return the same results for random arguments. `formatCall`
  * summarizes a call for the failure message, and `explain` returns its note.
  */
-export function compareWithReference<Args extends unknown[], Result>(
+export async function compareWithReference<Args extends unknown[], Result>(
   graded: Fn<Args, Result>,
   reference: Fn<Args, Result>,
   anyArgs: fc.Arbitrary<Args>,
@@ -20,7 +20,7 @@ export function compareWithReference<Args extends unknown[], Result>(
     readonly explain: (result: unknown, ...args: Args) => string;
     readonly formatCall: (...args: Args) => string;
   },
-): void {
+): Promise<void> {
   const anyArgLists = casesOf(anyArgs, 40).map((argLists) => {
     const text = () => argLists.map((args) => formatCall(...args)).join('\n');
     return Object.defineProperty(argLists, fc.toStringMethod, { value: text });
@@ -32,5 +32,5 @@ export function compareWithReference<Args extends unknown[], Result>(
     for (const [i, args] of argLists.entries())
       expect(results[i], explain(results[i], ...args)).toEqual(reference(...args));
   });
-  fc.assert(property, { numRuns: 1 });
+  await fc.assert(property, { numRuns: 1 });
 }

@@ -68,8 +68,8 @@ export function testBackoff(): void {
     );
   });
 
-  it('handles random outcomes and times', () => {
-    compareWithReference(retryAt, reference.retryAt, anyRetryArgs, {
+  it('handles random outcomes and times', async () => {
+    await compareWithReference(retryAt, reference.retryAt, anyRetryArgs, {
       explain: (_, ends) => explainRetry(ends),
       formatCall: (ends) =>
         `retryAt([${ends.map(({ outcome, at }) => `${outcome} at ${at}`).join(', ')}])`,

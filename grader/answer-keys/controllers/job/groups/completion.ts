@@ -118,8 +118,8 @@ export function testCompletionAndFailure(): void {
     );
   });
 
-  it('handles random settings and counts', () => {
-    compareWithReference(endOf, reference.endOf, anyFinishArgs, {
+  it('handles random settings and counts', async () => {
+    await compareWithReference(endOf, reference.endOf, anyFinishArgs, {
       explain: explainEnd,
       formatCall: (jobSettings, jobProgress, now) =>
         `endOf(${JSON.stringify(jobSettings)}, ${JSON.stringify(jobProgress)}, ${now})`,

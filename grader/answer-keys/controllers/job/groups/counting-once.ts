@@ -187,8 +187,8 @@ export function testCountingOnce(): void {
     expect(args[1], 'Rule 12. Compared: pods after the call').toEqual(pods);
   });
 
-  it('handles random Pods', () => {
-    compareWithReference(countPods, reference.countPods, anyCountArgs, {
+  it('handles random Pods', async () => {
+    await compareWithReference(countPods, reference.countPods, anyCountArgs, {
       explain: () => 'Rules 10 and 11',
       formatCall: describeCall,
     });

@@ -84,8 +84,8 @@ export function testWantedPods(): void {
     );
   });
 
-  it('handles random settings and counts', () => {
-    compareWithReference(wantedPods, reference.wantedPods, anyWantedArgs, {
+  it('handles random settings and counts', async () => {
+    await compareWithReference(wantedPods, reference.wantedPods, anyWantedArgs, {
       explain: (_, ...args) => explainWanted(...args),
       formatCall: (jobSettings, jobProgress) =>
         `wantedPods(${JSON.stringify(jobSettings)}, ${JSON.stringify(jobProgress)})`,

@@ -8,12 +8,12 @@ import { timeAt } from '../objects.ts';
 
 /** Compares `TaintQueue` with a model on random calls (rules 8 to 11). */
 export function testRandomQueues(): void {
-  it('matches a simple model on random calls', () => {
+  it('matches a simple model on random calls', async () => {
     const history = fc.array(fc.tuple(fc.constantFrom(0, 1, 5, 10, 95), anyCall), {
       maxLength: 40,
       size: 'max',
     });
-    fc.assert(
+    await fc.assert(
       fc.property(casesOf(history, 30), (histories) => {
         for (const [i, actual] of runHistories(histories).entries()) {
           const expected = runModel(histories[i]!);

@@ -185,10 +185,10 @@ export function testBestFit(): void {
  * and the next one miss.
  */
 export function testRandomSearches(): void {
-  it('handles random claims and volumes (rules 1 to 10)', () => {
+  it('handles random claims and volumes (rules 1 to 10)', async () => {
     const property = fc.property(casesOf(randomSearch, 80), (searches) => {
       expectFound(searches, searches.map(expectedVolume));
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

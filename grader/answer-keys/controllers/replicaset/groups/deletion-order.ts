@@ -157,7 +157,7 @@ export function testDeletionOrder(): void {
       expect(podsToDelete([{}, {}], [{}], 1, startMs)).toHaveLength(1);
     });
 
-    it('orders random Pods correctly (rule 11)', () => {
+    it('orders random Pods correctly (rule 11)', async () => {
       const pods = fc.oneof(
         { weight: 5, arbitrary: fc.array(randomPod, { minLength: 2, maxLength: 6 }) },
         fc.array(randomPod, { minLength: 11, maxLength: 14 }),
@@ -179,7 +179,7 @@ export function testDeletionOrder(): void {
           ).toBe(formatOrder(expected));
         }
       });
-      fc.assert(property, { numRuns: 1 });
+      await fc.assert(property, { numRuns: 1 });
     });
 
     const formatOrder = (indexes: readonly number[]) =>

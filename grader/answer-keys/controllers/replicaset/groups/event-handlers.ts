@@ -135,7 +135,7 @@ export function testEventHandlers(): void {
       );
     });
 
-    it('reconciles randomly generated clusters', () => {
+    it('reconciles randomly generated clusters', async () => {
       const property = fc.property(anyInitialStates, (initialStates) => {
         for (const initialState of initialStates) {
           const expected = syncAll(new World(reference.ReplicaSetController, initialState));
@@ -143,7 +143,7 @@ export function testEventHandlers(): void {
             if (value !== expected[i]!.value) expect(value, message).toBe(expected[i]!.value);
         }
       });
-      fc.assert(property, { numRuns: 1 });
+      await fc.assert(property, { numRuns: 1 });
     });
 
     it("scenario: a quota allows four Pods, and the rest follow when it's raised", () => {

@@ -105,8 +105,8 @@ function formatPlanInput({ set, pods }: PlanInput): string {
  * (`fates`), uses one per replica, and adds up to two surplus Pods.
  */
 export function testRandomSets(): void {
-  it('plans correctly for random StatefulSets and Pods (rules 1 to 13)', () => {
-    fc.assert(fc.property(planInputs, checkPlans), { numRuns: 1 });
+  it('plans correctly for random StatefulSets and Pods (rules 1 to 13)', async () => {
+    await fc.assert(fc.property(planInputs, checkPlans), { numRuns: 1 });
   });
 
   it("doesn't modify its arguments", () => {

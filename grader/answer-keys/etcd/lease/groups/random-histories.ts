@@ -13,11 +13,11 @@ import { expectAttachments, runCalls, runOnLessor } from '../run-history.ts';
 
 /** Runs random call sequences on the learner's lessor and compares each response with a model. */
 export function testRandomLessorCalls(): void {
-  it('matches a simple model for random calls to the lessor', () => {
+  it('matches a simple model for random calls to the lessor', async () => {
     const property = fc.property(casesOf(lessorCalls, 30), (histories) => {
       for (const calls of histories) checkLessorHistory(calls);
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 
@@ -26,11 +26,11 @@ export function testRandomLessorCalls(): void {
  * agree.
  */
 export function testRandomStoreCalls(): void {
-  it('keeps the lessor and the store consistent through random puts, deletions, writes and revokes', () => {
+  it('keeps the lessor and the store consistent through random puts, deletions, writes and revokes', async () => {
     const property = fc.property(casesOf(storeCalls, 10), (histories) => {
       for (const calls of histories) checkStoreHistory(calls);
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 

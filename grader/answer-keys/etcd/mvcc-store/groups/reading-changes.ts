@@ -191,11 +191,11 @@ export function testReadingChanges(): void {
     ]);
   });
 
-  it('matches a model that copies every revision, for random calls', () => {
+  it('matches a model that copies every revision, for random calls', async () => {
     const property = fc.property(casesOf(anyHistory, 25), (histories) => {
       for (const history of histories) expectToMatchModel(history);
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 

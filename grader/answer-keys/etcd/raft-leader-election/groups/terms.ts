@@ -229,7 +229,7 @@ export function testTerms(): void {
     );
   });
 
-  it('responds to random messages according to the rules', () => {
-    fc.assert(fc.property(casesOf(history, 60), expectHistoriesToMatchModel), { numRuns: 1 });
+  it('responds to random messages according to the rules', async () => {
+    await fc.assert(fc.property(casesOf(history, 60), expectHistoriesToMatchModel), { numRuns: 1 });
   });
 }

@@ -92,7 +92,7 @@ export function testMajority(): void {
     expect(args, 'Compared: the arguments after the call').toEqual([voters, match(5, 7, 6)]);
   });
 
-  it('returns the highest index that a majority has reached, for random indexes', () => {
+  it('returns the highest index that a majority has reached, for random indexes', async () => {
     const indexes = fc.array(fc.nat(20), { minLength: 1, maxLength: 7 });
     const property = fc.property(casesOf(indexes, 80), (cases) => {
       const calls = cases.map((indexes) => [indexes.map((_, i) => i + 1), match(...indexes)]);
@@ -103,6 +103,6 @@ export function testMajority(): void {
           `Rule 1: The voters are at ${indexes.join(', ')}. Compared: the result of committedIndex`,
         ).toEqual(expectedMajorityIndex(indexes));
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

@@ -7,13 +7,13 @@ import { StoreView } from '../store-view.ts';
 import { World } from '../world.ts';
 
 export function testRandomHistories(): void {
-  it('matches a simple model for every watcher in random histories', () => {
+  it('matches a simple model for every watcher in random histories', async () => {
     const property = fc.property(histories, (history) => {
       const world = new World();
       history.setLog(world.log);
       const hub = new WatchHub(new StoreView(world.store));
       for (const round of history.days) runRound(round, world, hub);
     });
-    fc.assert(property, { numRuns: 7 });
+    await fc.assert(property, { numRuns: 7 });
   });
 }

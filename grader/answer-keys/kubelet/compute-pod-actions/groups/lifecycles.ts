@@ -126,8 +126,8 @@ export function testLifecycles(): void {
     expect(runtime.trace, "Compared: the events in the Pod's life").toEqual(expectedTrace);
   });
 
-  it('converges on the desired state after any sequence of events (rules 1 to 16)', () => {
-    fc.assert(
+  it('converges on the desired state after any sequence of events (rules 1 to 16)', async () => {
+    await fc.assert(
       fc.property(anyLifecycle, (lifecycle) => {
         const { inits, mains, happenings: events } = lifecycle;
         const runtime = new FakeRuntime(buildPod(inits, mains));

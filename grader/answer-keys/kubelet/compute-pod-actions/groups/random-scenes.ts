@@ -76,7 +76,7 @@ export function testRandomScenes(): void {
       );
     });
 
-  it('handles random Pods in any state (rules 1 to 16)', () => {
-    fc.assert(fc.property(casesOf(scene, 50), expectToMatchReference), { numRuns: 1 });
+  it('handles random Pods in any state (rules 1 to 16)', async () => {
+    await fc.assert(fc.property(casesOf(scene, 50), expectToMatchReference), { numRuns: 1 });
   });
 }

@@ -221,11 +221,11 @@ const randomNode: fc.Arbitrary<Node> = fc
   ]);
 
 function testRandomDisks(): void {
-  it('handles random disks (rules 14 to 16)', () => {
+  it('handles random disks (rules 14 to 16)', async () => {
     const expectToMatchReference = (nodes: readonly Node[]) => {
       const actual = callAll(nodes.map((args) => ({ on: imagesToRemove, args })));
       for (const [i, node] of nodes.entries()) expectRemovals(actual[i], reference(...node), node);
     };
-    fc.assert(fc.property(casesOf(randomNode, 80), expectToMatchReference), { numRuns: 1 });
+    await fc.assert(fc.property(casesOf(randomNode, 80), expectToMatchReference), { numRuns: 1 });
   });
 }

@@ -148,9 +148,9 @@ export function testMergingLayers(): void {
       ).toEqual([layers]);
     });
 
-    it('merges random layers (rules 10 to 13)', () => {
+    it('merges random layers (rules 10 to 13)', async () => {
       const image = fc.array(randomLayer, { minLength: 2, maxLength: 4 }).map(buildLayers);
-      fc.assert(fc.property(casesOf(image, 150), expectToMatchReference), { numRuns: 1 });
+      await fc.assert(fc.property(casesOf(image, 150), expectToMatchReference), { numRuns: 1 });
       adviseOnSpecialNames();
     });
   });

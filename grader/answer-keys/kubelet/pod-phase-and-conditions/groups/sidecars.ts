@@ -105,7 +105,7 @@ export function testSidecars(): void {
         );
     });
 
-    it('computes the right phase for random Pods (rules 1 to 10)', () => {
+    it('computes the right phase for random Pods (rules 1 to 10)', async () => {
       const property = fc.property(casesOf(anyPod, 400), (pods) => {
         const outcomes = batch(
           podPhase,
@@ -114,7 +114,7 @@ export function testSidecars(): void {
         for (const [i, { scene, ended }] of pods.entries())
           expectPhase(outcomes[i]!, [scene, decidePhase(scene, ended).phase], ended);
       });
-      fc.assert(property, { numRuns: 1 });
+      await fc.assert(property, { numRuns: 1 });
     });
   });
 }

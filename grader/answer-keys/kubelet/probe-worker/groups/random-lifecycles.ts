@@ -101,8 +101,8 @@ export function lifecycleModelTests(): void {
         }
     });
 
-  it('follows the rules on every tick of random container lifecycles (rules 1 to 11)', () => {
-    fc.assert(fc.property(anyLifecycle, checkLifecycle), { numRuns: 150 });
+  it('follows the rules on every tick of random container lifecycles (rules 1 to 11)', async () => {
+    await fc.assert(fc.property(anyLifecycle, checkLifecycle), { numRuns: 150 });
   });
 }
 

@@ -254,7 +254,7 @@ export function testNewPods(): void {
       ).toEqual(input);
     });
 
-    it('keeps writes low and lists each Pod exactly once, for random Pods', () => {
+    it('keeps writes low and lists each Pod exactly once, for random Pods', async () => {
       const property = fc.property(casesOf(anyPackingCase, 60), (cases) => {
         const argLists = cases.map((testCase) => [
           existingSlices(testCase),
@@ -277,7 +277,7 @@ export function testNewPods(): void {
           ).toBe(formatEndpoints(endpoints(testCase.now)));
         }
       });
-      fc.assert(property, { numRuns: 1 });
+      await fc.assert(property, { numRuns: 1 });
     });
   });
 }

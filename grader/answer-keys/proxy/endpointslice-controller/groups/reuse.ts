@@ -201,7 +201,7 @@ export function testReuse(): void {
       ).toEqual(['update s with b, rejected with 409', 'throws 409']);
     });
 
-    it('has nothing left to write on a second run, for random Pods', () => {
+    it('has nothing left to write on a second run, for random Pods', async () => {
       const property = fc.property(casesOf(anyPackingCase, 60), (cases) => {
         const before = cases.map((testCase) => existingSlices(testCase, slice));
         const planAll = (slices: readonly Slices[]) =>
@@ -230,7 +230,7 @@ export function testReuse(): void {
           expect(counts, message).toEqual({ create: [], update: [], deleted: 0 });
         }
       });
-      fc.assert(property, { numRuns: 1 });
+      await fc.assert(property, { numRuns: 1 });
     });
   });
 }

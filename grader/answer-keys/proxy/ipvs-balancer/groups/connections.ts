@@ -185,7 +185,7 @@ export function testConnections(): void {
       expectServers('rr', scenario, ['10.4.0.7:80', undefined]);
     });
 
-    it('routes every packet correctly in random scenarios', () => {
+    it('routes every packet correctly in random scenarios', async () => {
       const property = fc.property(casesOf(anyScenario, 50), (scenarios) => {
         for (const [i, result] of runScenarios('rr', scenarios).entries()) {
           const reference = new Reference('rr');
@@ -197,7 +197,7 @@ export function testConnections(): void {
           );
         }
       });
-      fc.assert(property, { numRuns: 1 });
+      await fc.assert(property, { numRuns: 1 });
     });
   });
 }

@@ -132,13 +132,13 @@ function testResult(): void {
     );
   });
 
-  it('decides correctly for random policies and connections', () => {
+  it('decides correctly for random policies and connections', async () => {
     const property = fc.property(anyCases, (cases) => {
       for (const [i, outcome] of batch(decide, cases).entries()) {
         if ('error' in outcome) throw outcome.error;
         expect(outcome.value, 'Compared: the result of decide').toEqual(modelVerdict(...cases[i]!));
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

@@ -98,8 +98,8 @@ const anyCluster: fc.Arbitrary<Cluster> = fc
  */
 export function testRandomClusters(): void {
   describe('Preserving the client IP', () => {
-    it('routes every packet as the brief specifies, for random Services', () => {
-      fc.assert(fc.property(anyCluster, checkCluster), { numRuns: 40 });
+    it('routes every packet as the brief specifies, for random Services', async () => {
+      await fc.assert(fc.property(anyCluster, checkCluster), { numRuns: 40 });
     });
   });
 }

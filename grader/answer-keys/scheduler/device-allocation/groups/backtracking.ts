@@ -115,8 +115,8 @@ export function testBacktracking(): void {
     );
   });
 
-  it('finds an allocation for random claims whenever one exists (rule 12)', () => {
-    fc.assert(
+  it('finds an allocation for random claims whenever one exists (rule 12)', async () => {
+    await fc.assert(
       fc.property(casesOf(anyCase, 40), (cases) => checkAllocate(...cases)),
       { numRuns: 1 },
     );

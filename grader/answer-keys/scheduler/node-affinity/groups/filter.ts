@@ -218,7 +218,7 @@ export function testFilter(): void {
     ).toEqual(structuredClone(input));
   });
 
-  it('accepts the right nodes for random Pods', () => {
+  it('accepts the right nodes for random Pods', async () => {
     const anyNodeSelector = fc.constantFrom<Record<string, string>>(
       {},
       {},
@@ -255,6 +255,6 @@ export function testFilter(): void {
         ).toEqual(fits ? accepted : rejected);
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

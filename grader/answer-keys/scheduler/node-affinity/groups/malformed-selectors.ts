@@ -111,7 +111,7 @@ export function testMalformedSelectors(): void {
     );
   });
 
-  it('handles random selectors with malformed terms', () => {
+  it('handles random selectors with malformed terms', async () => {
     const property = fc.property(casesOf(fc.tuple(anyNodes, anyFlawedSelector), 60), (cases) => {
       const calls = cases.flatMap(([allNodes, flawed]) =>
         allNodes.map((testNode) => ({ allNodes, flawed, testNode })),
@@ -131,6 +131,6 @@ export function testMalformedSelectors(): void {
         ).toEqual(badPaths.length > 0 && !isMatch ? badPaths : isMatch);
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

@@ -225,7 +225,7 @@ export function testScore(): void {
     ).toEqual(structuredClone(input));
   });
 
-  it('scores random preferences by their total weight', () => {
+  it('scores random preferences by their total weight', async () => {
     const property = fc.property(casesOf(fc.tuple(anyNodes, anyPreferences), 60), (cases) => {
       const outcomes = batch(
         scoreNodeAffinity,
@@ -238,6 +238,6 @@ export function testScore(): void {
         );
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

@@ -206,7 +206,7 @@ export function testTerms(): void {
     );
   });
 
-  it('matches the right nodes for random selectors', () => {
+  it('matches the right nodes for random selectors', async () => {
     const property = fc.property(casesOf(fc.tuple(anyNodes, anySelector), 60), (cases) => {
       const calls = cases.flatMap(([allNodes, criteria]) =>
         allNodes.map((testNode) => ({ allNodes, criteria, testNode })),
@@ -223,6 +223,6 @@ export function testTerms(): void {
         );
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

@@ -257,7 +257,7 @@ export function testInsufficientResources(): void {
     ).toEqual(before);
   });
 
-  it('handles random Pods and nodes', () => {
+  it('handles random Pods and nodes', async () => {
     const property = fc.property(anySingleContainerCases, (cases) => {
       const outcomes = batch(
         insufficientResources,
@@ -284,7 +284,7 @@ export function testInsufficientResources(): void {
         ).toEqual(sortRows(expected));
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 

@@ -252,7 +252,7 @@ export function testScore(): void {
     ).toEqual(before);
   });
 
-  it('handles random Pods and nodes', () => {
+  it('handles random Pods and nodes', async () => {
     const property = fc.property(anyCases, (cases) => {
       const outcomes = batch(
         scoreLeastAllocated,
@@ -272,6 +272,6 @@ export function testScore(): void {
         );
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

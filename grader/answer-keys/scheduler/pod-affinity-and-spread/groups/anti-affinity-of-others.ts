@@ -166,10 +166,10 @@ export function testAntiAffinityOfOthers(): void {
     });
   });
 
-  it('handles random Pods and nodes', () => {
+  it('handles random Pods and nodes', async () => {
     const property = fc.property(anyCases(anyAffinityPod), (cases) =>
       expectModelResults(filterPodAffinity, cases, modelAffinity),
     );
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

@@ -133,10 +133,10 @@ export function testSpreadCounting(): void {
     expectStatuses(runSpreadFilter(newPod, nodes), { a: breaksSpread, b: breaksSpread, c: fits });
   });
 
-  it('handles random Pods and nodes', () => {
+  it('handles random Pods and nodes', async () => {
     const property = fc.property(anyCases(anySpreadPod), (cases) =>
       expectModelResults(filterTopologySpread, cases, modelSpread),
     );
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

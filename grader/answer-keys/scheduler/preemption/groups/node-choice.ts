@@ -273,7 +273,7 @@ export function testNodeChoice(): void {
     expect(copyBack(pickNode, ...before).args, 'Your code modified its arguments').toEqual(before);
   });
 
-  it('handles random candidates', () => {
+  it('handles random candidates', async () => {
     const property = fc.property(anyCases, (cases) => {
       const outcomes = batch(
         pickNode,
@@ -287,6 +287,6 @@ export function testNodeChoice(): void {
         );
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

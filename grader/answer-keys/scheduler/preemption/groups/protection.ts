@@ -201,7 +201,7 @@ export function testProtection(): void {
     );
   });
 
-  it('handles random Pods and budgets', () => {
+  it('handles random Pods and budgets', async () => {
     const property = fc.property(anyCases, (cases) => {
       const outcomes = batch(
         findProtected,
@@ -214,7 +214,7 @@ export function testProtection(): void {
         expect(outcome.value, 'Compared: the result of findProtected').toEqual(expected);
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 

@@ -237,7 +237,7 @@ export function testVictims(): void {
     expect(args.slice(0, 3), 'Your code modified its arguments').toEqual(before);
   });
 
-  it('handles random nodes', () => {
+  it('handles random nodes', async () => {
     const localFits = createFitsCallbacks();
     const sandboxFits = createSandboxFits();
     const property = fc.property(casesOf(anyNode, 60), (nodes) => {
@@ -265,6 +265,6 @@ export function testVictims(): void {
         );
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }

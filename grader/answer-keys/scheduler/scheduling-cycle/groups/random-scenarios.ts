@@ -10,8 +10,8 @@ import { anyScenario, applyStep, plugins, type Scenario } from '../scenarios.ts'
  * the fixed cases miss.
  */
 export function testRandomScenarios(): void {
-  it('handles random scenarios in a small cluster (rules 1 to 14)', () => {
-    fc.assert(
+  it('handles random scenarios in a small cluster (rules 1 to 14)', async () => {
+    await fc.assert(
       fc.property(anyScenario, ({ steps, codes }) => {
         const reference = new SchedulerHarness(plugins, bindErrors(codes), Reference);
         const harness = new SchedulerHarness(plugins, bindErrors(codes));

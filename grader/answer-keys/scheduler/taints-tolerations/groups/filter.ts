@@ -220,7 +220,7 @@ export function testFilter(): void {
     );
   });
 
-  it('handles random Pods and nodes', () => {
+  it('handles random Pods and nodes', async () => {
     const property = fc.property(anyCases, (cases) => {
       const results = batch(
         filterTaints,
@@ -239,7 +239,7 @@ export function testFilter(): void {
         ).toEqual(expected);
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 

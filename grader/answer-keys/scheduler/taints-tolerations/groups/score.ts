@@ -162,7 +162,7 @@ export function testScore(): void {
     );
   });
 
-  it('handles random Pods and nodes', () => {
+  it('handles random Pods and nodes', async () => {
     const property = fc.property(anyCases, (cases) => {
       const results = batch(
         scoreTaints,
@@ -183,7 +183,7 @@ export function testScore(): void {
         ).toEqual(expectedScores(counts));
       }
     });
-    fc.assert(property, { numRuns: 1 });
+    await fc.assert(property, { numRuns: 1 });
   });
 }
 
