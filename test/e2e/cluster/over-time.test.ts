@@ -45,9 +45,9 @@ afterEach(() => {
 it('uses only the files that still pass after a crash or a restart', async () => {
   run('cluster', 'up');
   for (const id of [dns, taints]) solve(id);
-  await expect.poll(listOwnParts, pollOptions).toEqual([dns, taints]);
+  await expect.poll(() => listOwnParts(), pollOptions).toEqual([dns, taints]);
   await crash(() => reset(dns));
-  await expect.poll(listOwnParts, pollOptions).toEqual([taints]);
+  await expect.poll(() => listOwnParts(), pollOptions).toEqual([taints]);
   run('cluster', 'down');
   reset(taints);
   run('cluster', 'up');

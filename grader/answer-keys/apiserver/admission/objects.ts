@@ -28,12 +28,12 @@ export function labelsOf({ metadata }: Unstructured): Labels {
 }
 
 /** Returns an `expect` for the labels of an object that `changeObject` returned. */
-export function expectLabels(object: Unstructured, note: string): Assertion<Labels> {
+export function expectLabels(object: Unstructured, note: string): Assertion<void, Labels> {
   return expect(labelsOf(object), `${note}. Compared: the labels of the returned object`);
 }
 
 /** Returns an `expect` for the calls to the plugins' `change` and `check` methods. */
-export function expectCalls({ calls }: FakePlugins, note: string): Assertion<string[]> {
+export function expectCalls({ calls }: FakePlugins, note: string): Assertion<void, string[]> {
   return expect(
     calls,
     `${note}. Compared: the plugins that you called, and the labels each one saw`,

@@ -44,7 +44,7 @@ export function batchOutcomeOf(outcome: { value: unknown } | { error: Error }): 
 }
 
 /** Returns an `expect` for a result of `outcomeOf`. */
-export function expectOutcome(outcome: unknown, note = ''): Assertion<unknown> {
+export function expectOutcome(outcome: unknown, note = ''): Assertion<void, unknown> {
   return expect(outcome, `${note} Compared: what the call returns or throws`);
 }
 

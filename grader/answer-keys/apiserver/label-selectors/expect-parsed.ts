@@ -6,7 +6,7 @@ import { attachCalls, batch } from '#suite';
 const outcomeCaption = 'Compared: what parseSelector returns or throws';
 
 /** Returns an `expect` for a valid string's requirements. A rejection cites the rule too. */
-export function expectParsed(rule: string, text: string): Assertion<unknown> {
+export function expectParsed(rule: string, text: string): Assertion<void, unknown> {
   try {
     return expect<unknown>(parseSelector(text), rule);
   } catch (error) {

@@ -22,7 +22,7 @@ function formatCall(text: string, at: number): string {
 export function expectToken(
   text: string,
   { why = '', config = createTokenConfig(), at = now } = {},
-): Assertion<unknown> {
+): Assertion<void, unknown> {
   const outcome = outcomeOf(() => authenticateToken(text, config, at));
   return expectOutcome(outcome, `${why} ${describeToken(text)}`);
 }

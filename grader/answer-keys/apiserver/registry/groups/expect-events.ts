@@ -16,6 +16,6 @@ export const formatEvents = (events: readonly WatchEvent<Unstructured>[]) =>
 export function expectEvents(
   events: readonly WatchEvent<Unstructured>[],
   note: string,
-): Assertion<string[]> {
+): Assertion<void, string[]> {
   return expect(formatEvents(events), `${note}. Compared: the events that drain returned`);
 }
