@@ -57,11 +57,11 @@ function defineExample(functions: TestFunctions, log: (event: unknown) => void):
       [3, [4]],
     ])('%i and %j', (...args) => log(args));
     it.each([[1], 2])('%o', (...args) => log(args));
-    it.each([{ name: 'x', at: { line: 3 } }])('$name at $at.line of $at', (...args) => log(args));
+    it.each([{ id: 7, at: { line: 3 } }])('$id at $at.line of $at', (...args) => log(args));
     it.each`
       a    | b
-      ${1} | ${'one'}
-      ${2} | ${'two'}
+      ${1} | ${true}
+      ${2} | ${false}
     `('$a is $b', (...args) => log(args));
     it.for([[1, 2], 3])('for %s', (args) => log(args));
     describe.each([['x', 1]])('group %s', (...args) => {
