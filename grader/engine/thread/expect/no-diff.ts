@@ -16,7 +16,7 @@ export function processError<Thrown>(error: Thrown): Thrown {
   return error;
 }
 
-/** This only tidies a diff. */
+/** vitest hides the asymmetric matchers that matched from its diffs. We print them as they are. */
 export function replaceAsymmetricMatcher(actual: unknown, expected: unknown): object {
   return { replacedActual: actual, replacedExpected: expected };
 }
