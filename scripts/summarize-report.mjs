@@ -36,10 +36,15 @@ function createFilter(args) {
   const pattern = new RegExp(testNamePattern);
   const matchesTag = (tags) =>
     tag.startsWith('!') ? !tags.includes(tag.slice(1)) : tags.includes(tag);
-  return ({ fullName, tags }) =>
-    !tags.includes('skips-on-purpose') &&
-    pattern.test(fullName) &&
-    (tag === undefined || matchesTag(tags));
+  return (test) =>
+    !test.tags.includes('skips-on-purpose') &&
+    pattern.test(getFullName(test)) &&
+    (tag === undefined || matchesTag(test.tags));
+}
+
+/** Returns the name that `-t` matches. The report's own `fullName` joins the titles with spaces. */
+function getFullName({ ancestorTitles, title }) {
+  return [...ancestorTitles, title].join(' > ');
 }
 
 /**
@@ -50,6 +55,6 @@ function listFailuresOfFile({ name, status, message, assertionResults }) {
     `${relative('.', name)} > ${title}: ${error.split('\n')[0]}`;
   const failures = assertionResults
     .filter((test) => test.status === 'failed')
-    .map((test) => describe(test.fullName, test.failureMessages[0]));
+    .map((test) => describe(getFullName(test), test.failureMessages[0]));
   return status === 'failed' && failures.length === 0 ? [describe('the file', message)] : failures;
 }

@@ -7,12 +7,12 @@ function summarize(file: object, ...args: string[]) {
 }
 
 const assertionResults = [
-  { fullName: 'passes', status: 'passed', tags: [] },
-  { fullName: 'needs etcd', status: 'skipped', tags: ['slow'] },
-  { fullName: 'needs Firefox', status: 'skipped', tags: ['nightly'] },
-  { fullName: 'needs WebKit', status: 'skipped', tags: ['nightly', 'release'] },
-  { fullName: 'shows that etcd can be skipped', status: 'skipped', tags: ['skips-on-purpose'] },
-];
+  { title: 'passes', status: 'passed', tags: [] },
+  { title: 'needs etcd', status: 'skipped', tags: ['slow'] },
+  { title: 'needs Firefox', status: 'skipped', tags: ['nightly'] },
+  { title: 'needs WebKit', status: 'skipped', tags: ['nightly', 'release'] },
+  { title: 'shows that etcd can be skipped', status: 'skipped', tags: ['skips-on-purpose'] },
+].map((test) => ({ ...test, ancestorTitles: ['the site'] }));
 
 it.each([
   [[], 3],
@@ -20,6 +20,7 @@ it.each([
   [['--tags-filter=!release'], 2],
   [['--tags-filter=nightly', '--shard=1/1'], 2],
   [['-t', 'etcd|Web'], 2],
+  [['-t', 'site > needs etcd'], 1],
   [['-t', 'etcd|Web', '--tags-filter=!release'], 1],
 ])('counts only the skipped tests that %j selects', (args, skipped) => {
   expect(summarize({ assertionResults }, 'run', ...args)).toEqual({
@@ -30,9 +31,14 @@ it.each([
 });
 
 it("lists a failed test with its error's first line", () => {
-  const test = { fullName: 'adds', status: 'failed', failureMessages: ['Error: 3\n  at add'] };
+  const test = {
+    ancestorTitles: ['Counter'],
+    title: 'adds',
+    status: 'failed',
+    failureMessages: ['Error: 3\n  at add'],
+  };
   expect(summarize({ status: 'failed', assertionResults: [test] }).failures).toEqual([
-    'a.test.ts > adds: Error: 3',
+    'a.test.ts > Counter > adds: Error: 3',
   ]);
 });
 
