@@ -28,7 +28,7 @@ const silentLogger = {
 export async function generateMutants(text: string): Promise<GeneratedMutant[]> {
   const { Instrumenter } = await import('@stryker-mutator/instrumenter');
   const instrumenter = new Instrumenter(silentLogger);
-  const options = { plugins: null, excludedMutations: [], ignorers: [] };
+  const options = { plugins: null, excludedMutations: [], ignorers: [], legacyDecorators: false };
   const { mutants } = await instrumenter.instrument(
     [{ name: 'reference.ts', content: text, mutate: true }],
     options,
