@@ -1,11 +1,7 @@
-import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import type { ProvidedContext } from 'vitest';
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from 'vitest/config';
-import { launcherFile } from './learner/launcher-script.ts';
 import { layerNames } from './test/import-rules.ts';
 import { classifyTests, type TestFile } from './test/support/classify-tests.ts';
 import { Sequencer } from './test/support/sequencer.ts';
@@ -54,10 +50,7 @@ function defineProject(
   include: string[],
   { exclude = [], ...options }: TestProjectInlineConfiguration['test'] = {},
 ): TestProjectInlineConfiguration {
-  return {
-    extends: true,
-    test: { name, include, exclude: [...alwaysExcluded, ...exclude], ...options },
-  };
+  return { test: { name, include, exclude: [...alwaysExcluded, ...exclude], ...options } };
 }
 
 /** Each browser is a project, so that one file's browsers can run in parallel or in different shards. */
@@ -74,7 +67,7 @@ function defineSiteProject(
 
 // The project's own tests. See CONTRIBUTING.md for the tiers, and vitest.suites.config.ts for the
 // hidden suites.
-const courseConfig = defineConfig({
+export default defineConfig({
   plugins: [skipCacheForDynamicImports],
   oxc: { jsx: { development: false } },
   resolve: {
@@ -134,17 +127,3 @@ const courseConfig = defineConfig({
     ],
   },
 });
-
-function isInWorkspace(dir: string): boolean {
-  if (dir === resolve(resolvePath('.')) || dir === dirname(dir)) return false;
-  return existsSync(join(dir, launcherFile)) || isInWorkspace(dirname(dir));
-}
-
-const { root = '.' } = parseArgs({
-  options: { root: { type: 'string', short: 'r' } },
-  strict: false,
-}).values;
-
-// Vitest 4 looks for its config in parent directories, so a learner's workspace inside the clone
-// finds this file unless it has its own. It gets vitest's defaults, as it would anywhere else.
-export default isInWorkspace(resolve(String(root))) ? {} : courseConfig;

@@ -9,7 +9,6 @@ const before = countListeners();
 
 beforeEach(() => {
   vi.useFakeTimers();
-  vi.mocked(printText).mockClear();
 });
 afterEach(() => {
   vi.runAllTimers().useRealTimers();

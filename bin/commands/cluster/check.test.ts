@@ -1,4 +1,4 @@
-import { beforeEach, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { saveScore } from '../../../cluster/index.ts';
 import { check } from './check.ts';
 
@@ -15,10 +15,6 @@ vi.mock('../own-parts.ts', () => ({
   chooseOwnParts: async () => ({ own: [] }),
 }));
 vi.mock('./current-cluster.ts', () => ({ findWorkspaceRoot: () => '/workspace' }));
-
-beforeEach(() => {
-  vi.mocked(saveScore).mockClear();
-});
 
 it.each([
   [{}, 1],

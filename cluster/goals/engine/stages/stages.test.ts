@@ -131,7 +131,6 @@ describe('a trial on a cluster that never responds', () => {
   beforeEach(() => {
     store.clear();
     store.write('stage', ready);
-    vi.clearAllMocks();
   });
 
   it('shows its progress to other commands, which start no second one', async () => {
