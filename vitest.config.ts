@@ -101,6 +101,9 @@ export default defineConfig({
     setupFiles: ['test/support/load-tls-first.ts', 'test/support/own-data-directory.ts'],
     sequence: { sequencer: Sequencer },
     fsModuleCache: true,
+    // Gives the grader its own copy of chai. Vitest's copy already has vitest's matchers, and adding
+    // them a second time breaks `rejects.toThrow`.
+    server: { deps: { inline: ['@vitest/expect', 'chai'] } },
     tags: [
       { name: 'slow', description: 'Files that take too long for npm test: npm run test:e2e' },
       { name: 'nightly', description: 'Extra cases of slow tests: npm run test:all' },

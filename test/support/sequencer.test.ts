@@ -5,9 +5,10 @@ const projects = ['unit', 'integration', 'e2e', 'browser-webkit'].map((name) => 
   name,
   config: { sequence: { groupOrder: 0 } },
 }));
+const cache = { getTestSpecificationResult: () => undefined };
 
 async function sortProjects(bail: number) {
-  const sequencer = new Sequencer({ config: { bail, root: '/course' }, projects } as never);
+  const sequencer = new Sequencer({ config: { bail, root: '/course' }, projects, cache } as never);
   const files = projects.map((project) => ({ project, moduleId: '/course/a.test.ts' }));
   return (await sequencer.sort(files as never)).map(({ project }) => project.name);
 }
@@ -21,7 +22,6 @@ it('starts with the quick projects if the run stops at the first failure', async
 });
 
 it('starts a full run with the slowest files, whatever their project', async () => {
-  const cache = { getFileTestResults: () => undefined, getFileStats: () => undefined };
   const sequencer = new Sequencer({ config: { root: '/course' }, projects, cache } as never);
   const files = [
     { project: projects[3], moduleId: '/course/test/e2e/site/links.test.ts' },
