@@ -38,7 +38,7 @@ export async function startRealEtcd([clientPort, peerPort]: readonly number[]): 
     child.once('error', () => resolve());
   });
   const removeExitHook = atExit(() => void child.kill('SIGKILL'));
-  const agent = new Agent({ keepAlive: true, maxSockets: 8, noDelay: true });
+  const agent = new Agent({ keepAlive: true, maxSockets: 8 });
 
   async function stop(): Promise<void> {
     agent.destroy();
