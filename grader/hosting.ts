@@ -19,7 +19,6 @@ export { SubmissionProblem } from './engine/submission/submission-problem.ts';
 export { stripTypes } from './engine/submission/type-stripper.ts';
 export { loadSuiteCode } from './engine/suite/suite-code.ts';
 export { createWorkMeter } from './engine/time/work-meter.ts';
-export { requirePackage } from './require-package.ts';
 export type { SandboxStrength } from './sandbox/command.ts';
 export {
   asOtherUser,
