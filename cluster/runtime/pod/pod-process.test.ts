@@ -65,3 +65,14 @@ it('allows closing the stdin of a command that exits immediately', async () => {
   expect(await exitCode).toBe(0);
   await pod.stop();
 });
+
+it('rejects a command once its process has exited, even if the channel is still open', async () => {
+  // Like a shim whose bubblewrap was killed, this process outlives its parent and keeps the channel.
+  const pod = await startPod(`
+    require('node:child_process').spawn('cat', { stdio: [3, 'ignore', 'ignore'] });
+    process.send({ type: 'ready' }, () => process.exit());
+  `);
+  await pod.exited;
+  expect(pod.isAlive).toBe(false);
+  await expect(pod.run(command)).rejects.toThrow('the Pod has stopped');
+});

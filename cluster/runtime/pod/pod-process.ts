@@ -110,6 +110,9 @@ export class PodProcess {
     this.ready.catch(() => {});
     this.exited = new Promise((resolve) => {
       const onExit = () => {
+        // If bubblewrap was killed, the shim keeps the channel open a little longer, and a request
+        // sent in that time would never be answered.
+        if (this.#child.connected) this.#child.disconnect();
         this.#abortAll();
         resolve();
       };
