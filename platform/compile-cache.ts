@@ -1,5 +1,5 @@
 // An old Node must be able to load this file, to say that it's too old. It lacks the named exports.
-import nodeModule from 'node:module';
+import * as nodeModule from 'node:module';
 import { getUserDirectory } from './user-directory.ts';
 
 /**
