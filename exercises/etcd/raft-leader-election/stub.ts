@@ -104,7 +104,8 @@ export class Election implements ElectionHalf {
 }
 
 type Content =
-  { type: 'MsgVote'; index: number; logTerm: number } | { type: 'MsgHeartbeat'; commit: number };
+  | { type: 'MsgVote'; index: number; logTerm: number }
+  | { type: 'MsgHeartbeat'; commit: number };
 
 /** Whether the candidate's log is at least as up to date as `mine`. */
 function isUpToDate(request: MsgVote, mine: LogEnd): boolean {

@@ -15,7 +15,7 @@ const pages = ['lessons', 'cluster/goals', 'docs'].flatMap((folder) =>
     .filter((path) => /\/(en|goals?|cluster)\.md$/.test(path)),
 );
 const programs =
-  'kubectl etcdctl helm curl wget dig npx openssl sh awk base64 cut grep head sed sort tail tr uniq wc mkdir gunzip pgrep pkill ps tar xargs'.split(
+  'kubectl etcdctl helm curl wget dig npx openssl sh awk base64 cut grep head sed sort tail tr uniq wc mkdir gunzip pgrep pkill ps tar xargs bwrap'.split(
     ' ',
   );
 const shells = { bash: ['--norc'], zsh: ['-f', '-o', 'extended_glob'], fish: ['--no-config'] };

@@ -25,8 +25,9 @@ function readWithImports(entry: string): string {
 it('loads no large library before it knows which command to run', () => {
   const entry = readdirSync(chunks).find((name) => /^run-[A-Z0-9]{8}\.js$/.test(name))!;
   const code = readWithImports(join(chunks, entry));
-  expect(code).toContain('node_modules/commander/');
-  expect(code.match(/node_modules\/(yaml|highlight\.js|isexe|react)\//g)).toBeNull();
+  expect(code).toContain('CommanderError');
+  // Only CommonJS packages leave their paths in the bundle.
+  expect(code.match(/node_modules\/(yaml|highlight\.js|react)\/|ExecaError/g)).toBeNull();
 });
 
 /** Returns the files in dist/ that a command's main thread ran. */

@@ -161,7 +161,8 @@ export class Election implements ElectionHalf {
 }
 
 type Content =
-  { type: 'MsgVote'; index: number; logTerm: number } | { type: 'MsgHeartbeat'; commit: number };
+  | { type: 'MsgVote'; index: number; logTerm: number }
+  | { type: 'MsgHeartbeat'; commit: number };
 
 /** Whether the candidate's log is at least as up to date as `mine`. */
 function isUpToDate({ index, logTerm }: MsgVote, { lastIndex, lastTerm }: LogEnd): boolean {
