@@ -8,7 +8,7 @@ build() { buildah "${storage[@]}" build -q --pull-never --isolation chroot -t "$
 mkdir context clone linux-amd64
 cp "$NODE" "$KUBECTL" context/
 cp -r "$NPM" context/npm
-mmdebstrap -q --variant=apt --keyring="$KEYRING" --dpkgopt=force-unsafe-io \
+mmdebstrap -q --variant=apt --include=libatomic1 --keyring="$KEYRING" --dpkgopt=force-unsafe-io \
   --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/man/*' \
   bookworm context/debian.tar 'deb http://deb.debian.org/debian bookworm main'
 build docker.io/library/node:26-bookworm-slim <<'END'
