@@ -30,6 +30,16 @@ interface DevContainer {
 const debianKeyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
 const timeout = 30 * 60_000;
 
+// Exec, probes and hooks join a container's namespaces with `setns`. Workers run no Pods.
+it('blocks the same system calls as a class worker, except for setns', () => {
+  const read = (dir: string) =>
+    JSON.parse(readFileSync(join(courseRoot, dir, 'seccomp.json'), 'utf8'));
+  const expected = read('classroom/pipelines/workers');
+  for (const rule of expected.syscalls)
+    rule.names = rule.names.filter((name: string) => name !== 'setns');
+  expect(read('.devcontainer')).toEqual(expected);
+});
+
 it('has the whole course, with no capabilities', { ...nightly, timeout }, async ({ skip }) => {
   if (!canBuildContainers()) return skip();
   const dir = createTempDir('dev-container-');
