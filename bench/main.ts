@@ -16,7 +16,7 @@ const missing = await findMissingPrerequisite(options.rows);
 if (missing) exitWithMissing(missing);
 
 const folder = mkdtempSync(join(tmpdir(), 'course-bench-'));
-// Servers and sandboxes run as other users and need access to the Node binary in this directory.
+// Servers and sandboxes run as other users, and need access to their files in this directory.
 chmodSync(folder, 0o755);
 process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
