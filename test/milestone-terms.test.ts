@@ -1,12 +1,14 @@
 // Learners take the later milestones in any order, so each may only assume the core path.
+
 import { expect, it } from 'vitest';
-import { findEarlyTerms, readGlossary, readLessons } from '../content/index.ts';
+import { findEarlyTerms, readGlossary } from '../content/index.ts';
 import { readCatalog } from '../exercises/catalog.ts';
 import { courseRoot } from '../grader/index.ts';
 import { buildOutline, getCorePath, listLaterMilestones } from '../learner/index.ts';
 import { listPathTexts } from '../learner/outline/core-path-texts.ts';
+import { getCourseLessons } from './support/course-lessons.ts';
 
-const lessons = readLessons(courseRoot);
+const lessons = getCourseLessons();
 const glossary = readGlossary(courseRoot);
 const outline = buildOutline(lessons, readCatalog(courseRoot));
 

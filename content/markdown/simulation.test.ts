@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { courseRoot } from '../../grader/index.ts';
-import { readLessons } from '../lessons.ts';
+import { getCourseLessons } from '../../test/support/course-lessons.ts';
 import { formatLesson } from '../print/format-lesson.ts';
 import { readSimulation } from './simulation.ts';
 
@@ -33,7 +32,7 @@ describe('an experiment', () => {
   });
 
   it('is printed as a command that plays it, its tasks, and then their results', () => {
-    const lesson = readLessons(courseRoot).find(({ id }) => id === 'etcd/revisions')!;
+    const lesson = getCourseLessons().find(({ id }) => id === 'etcd/revisions')!;
     const text = formatLesson({ ...lesson, blocks: [read(fence)] }, { width: 80 });
     expect(text).toMatch(
       /simulate etcd\/mvcc-store --steps 3 --do 2:cut-2\s+1\. Disconnect it\. What then\?\s+What you should see:\s+1\. That happened\./,

@@ -1,8 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { courseRoot } from '../../grader/index.ts';
-import { readLessons } from '../lessons.ts';
+import { getCourseLessons } from '../../test/support/course-lessons.ts';
 import { breakCommand } from './break-command.ts';
 
 it('leaves a short command on one line', () => {
@@ -21,7 +20,7 @@ it('wraps a long command with backslashes, and inside quotes only after safe pun
   ]);
 });
 
-const commands = readLessons(courseRoot).flatMap(({ blocks }) =>
+const commands = getCourseLessons().flatMap(({ blocks }) =>
   blocks.flatMap((block) => (block.type === 'try' ? block.steps.map((step) => step.command) : [])),
 );
 

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { readLessons } from '../../content/lessons.ts';
 import { courseRoot } from '../../grader/course-root.ts';
+import { getCourseLessons } from '../../test/support/course-lessons.ts';
 import { readCourseOutline } from './course-outline.ts';
 import { getCorePath } from './outline.ts';
 
 const corePath = getCorePath((await readCourseOutline(courseRoot)).outline);
-const lessons = readLessons(courseRoot).filter((lesson) =>
+const lessons = getCourseLessons().filter((lesson) =>
   corePath.some(({ kind, id }) => kind === 'lesson' && id === lesson.id),
 );
 

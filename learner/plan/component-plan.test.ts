@@ -4,16 +4,16 @@ import { expect, it } from 'vitest';
 import { readGoals } from '../../cluster/index.ts';
 import { findEarlyTerms } from '../../content/early-terms.ts';
 import { readGlossary } from '../../content/glossary.ts';
-import { readLessons } from '../../content/lessons.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
+import { getCourseLessons } from '../../test/support/course-lessons.ts';
 import { buildOutline } from '../outline/build-outline.ts';
 import { listPathTexts } from '../outline/core-path-texts.ts';
 import { readComponentPlan } from './component-plan.ts';
 import { estimateHours } from './week.ts';
 import { formatAssignment } from './week-assignment.ts';
 
-const lessons = readLessons(courseRoot);
+const lessons = getCourseLessons();
 const goals = readGoals(courseRoot);
 const weeks = readComponentPlan(courseRoot, buildOutline(lessons, readCatalog(courseRoot)), goals);
 const plannedItems = weeks.flatMap(({ items }) => items);

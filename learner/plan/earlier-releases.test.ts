@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { readLessons } from '../../content/lessons.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
+import { getCourseLessons } from '../../test/support/course-lessons.ts';
 import { buildOutline } from '../outline/build-outline.ts';
 import { readComponentPlan } from './component-plan.ts';
 import { listEarlierAssignments } from './earlier-releases.ts';
 import { planMilestones } from './milestone-plan.ts';
 import type { WeekRules } from './week-assignment.ts';
 
-const outline = buildOutline(readLessons(courseRoot), readCatalog(courseRoot));
+const outline = buildOutline(getCourseLessons(), readCatalog(courseRoot));
 const weeks = readComponentPlan(courseRoot, outline, []);
 const rules: WeekRules = {
   period: 'week',

@@ -2,10 +2,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { readGoals } from '../../cluster/index.ts';
-import { readLessons } from '../../content/lessons.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { coursePath } from '../../exercises/course-path.ts';
 import { courseRoot } from '../../grader/index.ts';
+import { getCourseLessons } from '../../test/support/course-lessons.ts';
 import { listAssignedItems } from '../outline/assigned-items.ts';
 import { buildOutline } from '../outline/build-outline.ts';
 import { listLaterMilestones } from '../outline/outline.ts';
@@ -14,7 +14,7 @@ import { estimateHours } from './week.ts';
 
 const catalog = readCatalog(courseRoot);
 const goals = readGoals(courseRoot);
-const outline = buildOutline(readLessons(courseRoot), catalog);
+const outline = buildOutline(getCourseLessons(), catalog);
 const plan = (length: number | undefined, chosen: string[] = []) =>
   planMilestones(outline, { period: 'week', length, chosen });
 const listNumbers = (length: number | undefined, chosen: string[] = []) =>
@@ -70,7 +70,7 @@ it.each([
   ['with a new later milestone', { ...coursePath, later: [unnamed, ...coursePath.later] }],
   ['in another order', { ...coursePath, later: coursePath.later.toReversed() }],
 ])('keeps the meaning of released numbers and names on the path %s', (_, path) => {
-  const changed = buildOutline(readLessons(courseRoot), catalog, path);
+  const changed = buildOutline(getCourseLessons(), catalog, path);
   for (const [number, name, exercise] of releasedMilestones) {
     for (const word of [number, name]) {
       const weeks = planMilestones(changed, { period: 'week', chosen: [word] });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { listQuestions, readLessons } from '../../content/index.ts';
+import { listQuestions } from '../../content/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import {
   answerCheckpoint,
@@ -12,12 +12,13 @@ import {
   pickRemainingQuestions,
   readCourseOutline,
 } from '../../learner/index.ts';
+import { getCourseLessons } from '../../test/support/course-lessons.ts';
 import { listReviewQuestions } from './checkpoint.ts';
 
 const { outline } = await readCourseOutline(courseRoot);
 
 describe.each(['en', 'zh-CN'])('in %s', (language) => {
-  const lessons = readLessons(courseRoot, language);
+  const lessons = getCourseLessons(language);
   const findLesson = (id: string) => lessons.find((lesson) => lesson.id === id)!;
 
   function pick(milestone: Milestone, progress: Progress) {

@@ -6,13 +6,12 @@ import { getFullPath } from '../../learner/index.ts';
 import { searchDocuments } from '../../presenter/search/search-documents.ts';
 import { markup } from '../../text/markup.ts';
 import { lessonAddress } from '../frame/addresses.ts';
-import { readCourse } from './course.ts';
 import { formerAnchors } from './former-anchors.ts';
 import { listReadingPages } from './pages.ts';
 import { listPassages, type Passage } from './search/passages.ts';
+import { english as course } from './testing/courses.ts';
 import { typeset } from './typeset.ts';
 
-const course = await readCourse();
 const link = (address: string) => `/${address}`;
 const pages = new Map(
   listReadingPages(course).map((page) => [page.address, page.body(link, 'assets').text]),

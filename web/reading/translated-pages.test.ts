@@ -2,14 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { parseMarkdown } from '../../content/typeset/parse.ts';
 import { searchDocuments } from '../../presenter/search/search-documents.ts';
 import { withMessages } from '../../text/messages.ts';
-import { type Course, readCourse } from './course.ts';
+import type { Course } from './course.ts';
 import { lessonPage } from './lesson-page.ts';
 import { excerptAround } from './search/excerpt-around.ts';
 import { listPassages, type Passage } from './search/passages.ts';
+import { chinese as course, english } from './testing/courses.ts';
 import { typeset } from './typeset.ts';
 
-const english = await readCourse();
-const course = await readCourse('zh-CN', english);
 const link = (address: string) => `/${address}`;
 const pageOf = (id: string, source: Course) =>
   withMessages(

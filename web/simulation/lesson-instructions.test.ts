@@ -1,14 +1,13 @@
 // @module-tag slow
 // The same lesson text is shown in the terminal and on the site, and has to be true in both.
+
 import { seededRandom } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { readMessages } from '../../content/index.ts';
 import { courseRoot, type SimulationInput } from '../../grader/index.ts';
-import { readCourse } from '../reading/course.ts';
+import { chinese, english } from '../reading/testing/courses.ts';
 import { createReferenceRunner } from './worker/reference-runner.ts';
 
-const english = await readCourse();
-const chinese = await readCourse('zh-CN', english);
 const lessons = [
   ...english.lessons,
   ...chinese.lessons.filter(({ wording }) => wording && !wording.isStale),

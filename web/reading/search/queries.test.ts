@@ -1,10 +1,11 @@
 // @module-tag slow
 // Searches the real course, as the site and the terminal each index it.
+
 import { describe, expect, it } from 'vitest';
 import { listSearchDocuments } from '../../../presenter/search/list-documents.ts';
 import { searchDocuments } from '../../../presenter/search/search-documents.ts';
 import { nightlyUnless } from '../../../test/support/nightly.ts';
-import { readCourse } from '../course.ts';
+import { chinese, english } from '../testing/courses.ts';
 import { listPassages, type Passage } from './passages.ts';
 
 /** A query, and the lessons that may be its first result after any glossary terms. */
@@ -79,8 +80,6 @@ const chineseCases: Case[] = [
   ['基于角色的访问控制', 'apiserver/authorization'],
 ];
 
-const english = await readCourse();
-
 it.each([
   ['challenge', /#challenge\//],
   ['raft challenge 3', /#challenge\/forgetful$/],
@@ -92,7 +91,7 @@ it.each([
 
 describe.each([
   ['English', english, englishCases],
-  ['Chinese', await readCourse('zh-CN', english), chineseCases],
+  ['Chinese', chinese, chineseCases],
 ])('in %s', (_, course, cases) => {
   describe.each([
     ['the site', listPassages(course)],

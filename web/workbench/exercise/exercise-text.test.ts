@@ -1,12 +1,10 @@
 import { expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot, getExerciseSteps } from '../../../grader/index.ts';
-import { readCourse } from '../../reading/course.ts';
+import { chinese, english } from '../../reading/testing/courses.ts';
 import { listRoutes } from '../routes.ts';
 import { typesetExercises } from './exercise-text.ts';
 
-const english = await readCourse();
-const chinese = await readCourse('zh-CN', english);
 const texts = new Map([english, chinese].flatMap(typesetExercises));
 
 it.each(['en', 'zh-CN'])('every step has its own section in the %s brief', (language) => {

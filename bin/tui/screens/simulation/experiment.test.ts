@@ -1,9 +1,10 @@
 // @module-tag slow
 // Plays the lessons' real experiments through the terminal's reducers.
+
 import { seededRandom } from 'course/kit';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { getStoryOwner } from '../../../../cluster/index.ts';
-import { type Experiment, readLessons } from '../../../../content/index.ts';
+import type { Experiment } from '../../../../content/index.ts';
 import { readCatalog } from '../../../../exercises/index.ts';
 import { drawCluster } from '../../../../exercises/simulation/index.ts';
 import {
@@ -22,6 +23,7 @@ import {
   type SimulationState,
   simulationReducers,
 } from '../../../../presenter/index.ts';
+import { getCourseLessons } from '../../../../test/support/course-lessons.ts';
 import { nightlyUnless } from '../../../../test/support/nightly.ts';
 import { plainText } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
@@ -43,7 +45,7 @@ import { openSimulation } from './open-simulation.ts';
 
 const catalog = readCatalog(courseRoot);
 const experiments = ['en', 'zh-CN'].flatMap((language) =>
-  readLessons(courseRoot, language).flatMap(({ id, blocks }) =>
+  getCourseLessons(language).flatMap(({ id, blocks }) =>
     blocks.flatMap((block) =>
       block.type === 'simulation' && block.experiment
         ? [{ lesson: id, language, id: block.name, experiment: block.experiment }]
@@ -138,7 +140,7 @@ function listRequiredText(state: SimulationState): string[] {
 }
 
 it('every core lesson has an experiment in both languages', () => {
-  const core = getCorePath(buildOutline(readLessons(courseRoot), catalog));
+  const core = getCorePath(buildOutline(getCourseLessons(), catalog));
   for (const { kind, id } of core) {
     if (kind === 'lesson')
       expect(
