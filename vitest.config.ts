@@ -5,6 +5,7 @@ import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from '
 import { layerNames } from './test/import-rules.ts';
 import { classifyTests, type TestFile } from './test/support/classify-tests.ts';
 import { Sequencer } from './test/support/sequencer.ts';
+import { shortRunFlags } from './test/support/short-run-flags.ts';
 
 const resolvePath = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
@@ -118,6 +119,7 @@ export default defineConfig({
       defineProject('unit', unitGlobs, {
         exclude: [...isolatedUnit, ...integration, ...isolatedIntegration, answerKeyEtcdTests],
         isolate: false,
+        execArgv: shortRunFlags,
       }),
       defineProject('unit-isolated', isolatedUnit),
       defineProject('integration', integration, { isolate: false }),

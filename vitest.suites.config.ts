@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vitest/config';
 import { declaredTypes } from './grader/engine/declared/declared-types.ts';
+import { shortRunFlags } from './test/support/short-run-flags.ts';
 
 // Runs the hidden suites under plain vitest, for exercise authors:
 // npx vitest run --config vitest.suites.config.ts <part of a path>
@@ -82,6 +83,7 @@ export default defineConfig({
     // The engine also runs all suites in one thread. A process per suite would take three times as
     // long.
     isolate: false,
+    execArgv: shortRunFlags,
     // `npm test` runs the suites beside other steps, which may keep the machine busy.
     testTimeout: 60_000,
     setupFiles: [

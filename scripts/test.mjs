@@ -1,8 +1,8 @@
-// Runs the tests for `npm test`, `test:e2e`, `test:all` or `test:changed`. A failed build or static
-// check stops the run. Otherwise it continues after failures, and lists them at the end. Only
-// `test:changed` stops at the first one, because someone is waiting to fix it.
+// Runs the tests for `npm test`, `test:e2e`, `test:all` or `test:changed`. A failed build stops
+// the run. Otherwise it continues after failures, and lists them at the end. Only `test:changed`
+// stops at the first one, because someone is waiting to fix it.
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
@@ -43,21 +43,21 @@ const smallExercise = 'start/warm-up';
 const largeExercise = 'etcd/mvcc-store';
 
 const build = { build: ['node', 'scripts/build-when-old.mjs'] };
-const staticChecks = {
-  lint: ['biome', 'check', '--error-on-warnings', '.'],
-  // Use the full path, because the site's TypeScript 6 also provides a `tsc`.
-  types: ['node', 'node_modules/typescript/bin/tsc', '-p', '.'],
-  'unused code': ['knip'],
-};
 const checks = {
-  ...staticChecks,
+  lint: ['biome', 'check', '--error-on-warnings', '.'],
+  // Use the full path, because the site's TypeScript 6 also provides a `tsc`. Further checkers
+  // would repeat some of each other's work, and take cores from the tests.
+  types: ['node', 'node_modules/typescript/bin/tsc', '-p', '.', '--checkers', '1'],
+  'unused code': ['knip'],
   'suites under plain vitest': vitest('--config', 'vitest.suites.config.ts'),
 };
+// Unit tests rarely wait, and each worker imports most of the course, so extra workers don't pay.
+const unitWorkers = `--maxWorkers=${Math.min(availableParallelism(), 8)}`;
 const tiers = {
   quick: {
     ...build,
     ...(isFirstShard && { ...checks, 'author check': authorCheck('lessons', smallExercise) }),
-    'unit tests': vitest('--project=unit*', notNightly, inShard),
+    'unit tests': vitest('--project=unit*', notNightly, unitWorkers, inShard),
   },
   e2e: {
     ...build,
@@ -86,17 +86,14 @@ const results = [];
 const slowestFileCount = 10;
 const stop = new AbortController();
 const hasFailed = () => results.some(({ failures }) => failures.length > 0);
-const isTest = (name) => !(name in build || name in staticChecks);
 await runSteps((name) => name in build);
 // Spares each test file from hashing the sources again. See test/support/fresh-build.ts.
 if (results.length > 0) process.env.COURSE_BUILD_IS_FRESH = '1';
-if (!hasFailed())
-  await Promise.all(Object.keys(staticChecks).map((check) => runSteps((name) => name === check)));
-// The suites and the author check run beside the tests, and use the cores while those wait.
+// The other steps run beside the tests, and use the cores while those wait.
 if (!hasFailed())
   await Promise.all([
     runSteps((name) => name.endsWith(' tests')),
-    runSteps((name) => !name.endsWith(' tests') && isTest(name)),
+    runSteps((name) => !name.endsWith(' tests') && !(name in build)),
   ]);
 rmSync(folder, { recursive: true, force: true });
 const passed = results.reduce((sum, each) => sum + each.passed, 0);
