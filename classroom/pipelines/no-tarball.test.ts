@@ -1,3 +1,4 @@
+// @module-tag slow
 // Checks that the CI and container templates fail clearly when the course's npm tarball is missing.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @module-tag slow
 // A learner's file must see the same environment on every machine. If it can't, the record must say
 // why.
 import { afterAll, expect, it } from 'vitest';

@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
 /**
- * Modules that run a whole cluster, class, CLI command or recording. A test that imports one is an
- * integration test (the second tier).
+ * Modules that run a whole cluster, class, CLI command or recording, or build the whole site. A test
+ * that imports one is an integration test (the second tier).
  */
 export const integrationModules = {
   cluster: [
@@ -30,12 +30,14 @@ export const integrationModules = {
     'classroom/store/testing/store-tests.ts',
   ],
   course: [
+    'bin/commands/cluster/goal/testing/fake-course.ts',
     'bin/testing/run-course-in-process.ts',
     'bin/testing/course-process.ts',
     'bin/testing/team-week.ts',
     'bin/testing/two-computers.ts',
   ],
   recording: ['grader/simulation/testing/simulation-harness.ts'],
+  site: ['web/reading/testing/courses.ts'],
 };
 
 /**
