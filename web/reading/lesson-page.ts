@@ -6,7 +6,6 @@ import { t, withMessages } from '../../text/messages.ts';
 import { glossaryAddress, lessonAddress } from '../frame/addresses.ts';
 import type { Link, Page } from '../frame/layout.ts';
 import type { Course } from './course.ts';
-import { formerAnchors } from './former-anchors.ts';
 import { neighborsMarkup, sidebarMarkup } from './navigation.ts';
 import { type Section, type SectionPart, splitLesson, termAnchor } from './sections.ts';
 import { staleNotice } from './stale-notice.ts';
@@ -42,7 +41,7 @@ function lessonBody(lesson: Lesson, context: RenderContext): Markup {
     withMessages(
       catalog,
       () =>
-        markup`${typesetHeading(section, lesson, context)}${section.parts.map((each) => markup`${typesetPart(each, lesson, context)}\n`)}`,
+        markup`${typesetHeading(section, context)}${section.parts.map((each) => markup`${typesetPart(each, lesson, context)}\n`)}`,
     );
   const milestone = findMilestoneOf(course.outline, item);
   return markup`<div class="book">
@@ -67,17 +66,10 @@ ${[...terms].map((entry) => definitionPopover(entry, link))}
 </div>`;
 }
 
-function typesetHeading(
-  { heading, anchor }: Section,
-  { id }: Lesson,
-  context: RenderContext,
-): Markup | null {
+function typesetHeading({ heading, anchor }: Section, context: RenderContext): Markup | null {
   if (!heading) return null;
   const text = typesetLine(heading.text, { ...context, isControl: true });
-  const aliases = Object.entries(formerAnchors[id] ?? {})
-    .filter(([, current]) => current === anchor)
-    .map(([former]) => markup`<span id="${former}"></span>`);
-  return markup`<h${heading.level} id="${anchor}">${aliases}<a href="#${anchor}">${text}</a></h${heading.level}>\n`;
+  return markup`<h${heading.level} id="${anchor}"><a href="#${anchor}">${text}</a></h${heading.level}>\n`;
 }
 
 function typesetPart(part: SectionPart, lesson: Lesson, context: RenderContext): Markup {

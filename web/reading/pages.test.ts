@@ -7,7 +7,6 @@ import { searchDocuments } from '../../presenter/search/search-documents.ts';
 import { markup } from '../../text/markup.ts';
 import { lessonAddress } from '../frame/addresses.ts';
 import { readCourse } from './course.ts';
-import { formerAnchors } from './former-anchors.ts';
 import { listReadingPages } from './pages.ts';
 import { listPassages, type Passage } from './search/passages.ts';
 import { typeset } from './typeset.ts';
@@ -80,13 +79,6 @@ describe.each(course.lessons)('the page for $id', (lesson) => {
     expect(html).not.toMatch(/press <code>p<\/code>/i);
   });
 });
-
-it.each(Object.entries(formerAnchors))(
-  '%s keeps the anchors of its former headings',
-  (id, anchors) => {
-    expect(idsOf(pageOf(id))).toEqual(expect.arrayContaining(Object.keys(anchors)));
-  },
-);
 
 it('shows the first frame of a simulation, and links to it in the workbench', () => {
   const { sentences } = course.simulations.get('etcd/mvcc-store')!.initialState.moments[0]!;
