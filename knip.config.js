@@ -7,7 +7,6 @@ export default {
     'cluster/diagnosis/testing/scribble.ts',
     '**/*.test.{ts,tsx}',
     'libraries/kit/index.ts',
-    'libraries/small-cluster/testing/released-imports.ts',
     'exercises/*/*/{stub,simulation,scene}.ts',
     'cluster/story/simulation.ts',
     'cluster/kubernetes/joined/stage.ts',

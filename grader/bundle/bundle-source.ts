@@ -1,5 +1,3 @@
-import { join } from 'node:path';
-import type { Plugin } from 'esbuild';
 import { courseRoot } from '../course-root.ts';
 import { loadEsbuild, translateEsbuildError } from './esbuild.ts';
 import { hashSource } from './hash.ts';
@@ -19,16 +17,6 @@ interface BundleOptions {
   /** Strips whitespace, which saves a third of the size. Use it for code that no one reads. */
   readonly minify?: boolean;
 }
-
-/** The released StatefulSet suite imports its controller by path, and so do schools' copies of it. */
-const releasedControllerPath: Plugin = {
-  name: 'released controller path',
-  setup: ({ onResolve }) =>
-    onResolve({ filter: /\/exercises\/small-cluster\/.*\/statefulset-controller\.ts$/ }, () => ({
-      path: join(courseRoot, 'libraries', 'kubernetes-logic', 'index.ts'),
-      sideEffects: false,
-    })),
-};
 
 /**
  * Bundles a TypeScript file. Imports listed in `external` remain `require` calls. Throws
@@ -62,7 +50,6 @@ export async function bundleSource(
         '#simulation': './exercises/simulation/index.ts',
         '#small-cluster': './libraries/small-cluster/index.ts',
       },
-      plugins: [releasedControllerPath],
       tsconfigRaw: '{}',
     }),
   );

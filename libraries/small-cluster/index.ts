@@ -5,7 +5,6 @@ export * from '#kubernetes-logic';
 export * from './controller/small-queue.ts';
 export * from './controller/sync-key.ts';
 export * from './fake-runtime.ts';
-export * from './released-names.ts';
 export * from './small-cluster.ts';
 export * from './websites/describe-attempt.ts';
 export * from './websites/operator-process.ts';

@@ -40,16 +40,3 @@ it("keeps the libraries' directory out of the hash, so that stored grades stay c
   expect(code).toContain('\n// exercises/nftables/apply.ts\n');
   expect(code).not.toContain('libraries/');
 });
-
-it('resolves the path by which the released StatefulSet suite imports its controller', async () => {
-  const customDir = mkdtempSync(join(tmpdir(), 'own-answer-key-'));
-  writeFileSync(
-    join(customDir, 'suite.test.ts'),
-    `import { describe, it } from 'vitest';
-    import { StatefulSetController } from '../../../../exercises/small-cluster/workloads/statefulset/statefulset-controller.ts';
-    describe('Ours', () => it(typeof StatefulSetController, () => {}));`,
-  );
-  const { tests } = await loadSuiteCode('controllers/statefulset', customDir);
-  rmSync(customDir, { recursive: true });
-  expect(tests).toEqual(['Ours > function']);
-});

@@ -39,9 +39,6 @@ export interface WriteAttempt {
   /** The error, if the write wasn't applied. */
   readonly rejection?: ApiError | undefined;
   readonly fault?: WriteFault | undefined;
-  /** The older names of `rejection` and `fault`, which custom suites may read. */
-  readonly refusal?: ApiError | undefined;
-  readonly mishap?: WriteFault | undefined;
 }
 
 /** Intercepts the operator's writes to the apiserver. */
@@ -103,11 +100,6 @@ export class OperatorProcess<Operator extends Controller = Controller> {
     }
   }
 
-  /** The older name of `deliverEvents`, which custom suites may call. */
-  hear(lagging: ReadonlySet<CacheName>): void {
-    this.deliverEvents(lagging);
-  }
-
   /** Syncs the next key. Returns false if the queue is empty. */
   work(): boolean {
     const key = this.queue.get();
@@ -125,7 +117,7 @@ export class OperatorProcess<Operator extends Controller = Controller> {
     if (!allowedResources.includes(resource)) {
       const message = `the operator can only use ${allowedResources.join(', ')}`;
       const rejection = forbidden({ group: '', resource }, name, message);
-      this.#note({ request, rejection });
+      this.#interceptor.note({ request, rejection });
       throw rejection;
     }
     if (verb === 'get' || verb === 'list' || verb === 'watch') return execute();
@@ -147,17 +139,13 @@ export class OperatorProcess<Operator extends Controller = Controller> {
       if (fault === 'refused') throw timeoutError();
       response = execute();
     } catch (rejection) {
-      if (rejection instanceof ApiError) this.#note({ request, rejection, fault });
+      if (rejection instanceof ApiError) this.#interceptor.note({ request, rejection, fault });
       throw rejection;
     }
     const after = isNew ? (response as Stored) : this.#read(request);
-    this.#note({ request, before, after, fault });
+    this.#interceptor.note({ request, before, after, fault });
     if (fault) throw timeoutError();
     return response;
-  }
-
-  #note(attempt: WriteAttempt): void {
-    this.#interceptor.note({ ...attempt, refusal: attempt.rejection, mishap: attempt.fault });
   }
 
   #read({ resource, namespace, name = '' }: ClientRequest): Stored | undefined {
