@@ -1,6 +1,6 @@
 // Builds dist/: the CLI and its lazily loaded chunks, the suite thread, the sandbox program, the
 // answer keys and the kit's types.
-import { cpSync, readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { build } from 'esbuild';
 import { computeStamp, writeStamp } from './scripts/build-stamp.mjs';
 import { bypassIndexes } from './scripts/bypass-indexes.mjs';
@@ -100,11 +100,6 @@ const sharedOptions = {
 const stamp = computeStamp();
 rmSync('dist/build.json', { force: true });
 findClusterParts('.');
-// Released manuals tell teachers to copy these templates from their old path.
-cpSync('classroom/pipelines', 'grader/classroom/pipelines', {
-  recursive: true,
-  filter: (path) => !path.endsWith('.test.ts'),
-});
 rmSync('dist', { recursive: true, force: true });
 const programOptions = {
   ...sharedOptions,

@@ -7,9 +7,9 @@ import { readCommit } from '../bin/read-commit.mjs';
 
 const stampFile = 'dist/build.json';
 const rootFiles = ['esbuild.config.mjs', 'package.json', 'package-lock.json', 'tsconfig.json'];
-const sourcePattern = /\.(tsx?|json|mjs)$|^classroom\/pipelines\//;
-/** Matches test-only files, and the directories that the build itself generates. */
-const ignoredPattern = /\.test\.tsx?$|\/testing$|^cluster\/kubernetes\/found$|^grader\/classroom$/;
+const sourcePattern = /\.(tsx?|json|mjs)$/;
+/** Matches test-only files, and the directory that the build itself generates. */
+const ignoredPattern = /\.test\.tsx?$|\/testing$|^cluster\/kubernetes\/found$/;
 
 /** Returns the stamp that a build of the current directory would get. */
 export function computeStamp() {

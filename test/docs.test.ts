@@ -17,7 +17,7 @@ const folders = [
 ];
 /** Build output, and paths that only exist on users' machines. */
 const notInRepository =
-  /^(dist|site|my-cluster|\.course(-\w+)?|results|submissions)\/|^bench\/bundle|^grader\/classroom|^(watch\.ts|controller\.ts|(AGENTS|REPORT)\.md|vite\.config\.mjs)$/;
+  /^(dist|site|my-cluster|\.course(-\w+)?|results|submissions)\/|^bench\/bundle|^(watch\.ts|controller\.ts|(AGENTS|REPORT)\.md|vite\.config\.mjs)$/;
 /** Only files that a fresh clone has, so stray local files can't make a dead path pass. */
 const files = [
   ...readdirSync(root, { withFileTypes: true }).flatMap((each) => (each.isFile() ? each.name : [])),

@@ -30,8 +30,7 @@ it('the package contains exactly the files that belong in it', () => {
     ...paths.map((path) =>
       path
         .replace(/^exercises\/(.+)\/exercise\.json$/, 'dist/answer-keys/$1.suite.json.gz')
-        .replace(/^exercises\/(.+)\/simulation\.ts$/, 'dist/simulations/$1.json.gz')
-        .replace(/^classroom\//, 'grader/classroom/'),
+        .replace(/^exercises\/(.+)\/simulation\.ts$/, 'dist/simulations/$1.json.gz'),
     ),
   ];
   expect(required.filter((path) => !paths.includes(path))).toEqual([]);
