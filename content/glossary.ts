@@ -22,9 +22,6 @@ export interface Glossary {
   find(word: string): GlossaryEntry | undefined;
 }
 
-/** Custom lessons may still mark a term by the name that it had in an earlier release. */
-const renamedTerms = new Map([['connection tracking', 'conntrack']]);
-
 const GlossarySchema = v.record(v.string(), text);
 
 const TranslationSchema = v.record(
@@ -77,7 +74,7 @@ function createGlossary(
     entries: [...entries].sort((a, b) => a.term.localeCompare(b.term, language)),
     find: (word) =>
       listSingularForms(word.toLowerCase().trim())
-        .map((form) => byWord.get(form) ?? byWord.get(renamedTerms.get(form) ?? form))
+        .map((form) => byWord.get(form))
         .find(Boolean),
   };
 }

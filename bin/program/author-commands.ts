@@ -1,4 +1,4 @@
-import { type Command, Option } from 'commander';
+import type { Command } from 'commander';
 import { helpGroups } from './help-groups.ts';
 import type { LazyAction } from './lazy-action.ts';
 
@@ -21,7 +21,6 @@ export function addAuthorCommands(program: Command, run: LazyAction): void {
       'check lessons and exercises: the stub fails, the reference solution passes, mutants are killed, and no file is missing or stray',
     )
     .option('--no-mutants', 'skip the mutants, which take most of the time')
-    .addOption(new Option('--daily', 'has no effect').hideHelp())
     .option(
       '--record',
       "update feedback.txt (each mutant's points and first failure) instead of comparing against it, and stamp the translated files that you name as up to date; review the diff before you commit",

@@ -159,8 +159,6 @@ export function addClassCommands(program: Command, run: LazyAction): void {
     .option('--sample <n>', 'pick this many students at random', parsePositiveInt)
     .option('--exercise <name>', 'ask about this exercise instead of a random one')
     .option('--seed <n>', "repeat an earlier run's students and questions", parseNonNegativeInt)
-    // No code runs, but teachers' scripts may pass this option.
-    .addOption(sandboxOption().hideHelp())
     .addHelpText(
       'after',
       '\nExamples:\n  npx course class interview ada --out results\n  npx course class interview --sample 3 --out results',

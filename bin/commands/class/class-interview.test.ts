@@ -81,7 +81,7 @@ it('writes a reproducible sheet and nothing else, and keeps its answers off the 
   const sheet = read('out/interviews/ada-5.html');
   await run('class', 'report', '--out', 'out');
   expect(readdirSync(join(folder, 'out/interviews'))).toEqual(['ada-5.html']);
-  await interview('out', 'ada', '--seed', '5', '--sandbox', 'required');
+  await interview('out', 'ada', '--seed', '5');
   expect(read('out/interviews/ada-5.html')).toBe(sheet);
 });
 

@@ -163,7 +163,7 @@ describe("an author's upgraded clone", nightly, () => {
     edit(
       'lessons/etcd/07-greetings/en.md',
       'has a name',
-      'has a name in member.go, like a ResourceSlice or [[connection tracking]]',
+      'has a name in member.go, like a ResourceSlice',
     );
     const output = run(['author', 'check', 'lessons', 'etcd/greeting', '--no-mutants']);
     for (const subject of [
