@@ -1,9 +1,11 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { acquireClusterLock } from './cluster-lock.ts';
+import { readLockFile, writeLockFile } from './lock-file.ts';
 
 let root: string;
 let folder: ClusterFolder;
@@ -28,8 +30,17 @@ it('removes the run directory of a killed process, but not an unrelated director
   const unrelated = join(root, 'foreign');
   for (const path of [stale, unrelated]) {
     mkdirSync(path);
-    writeFileSync(folder.lockFile, path);
+    writeLockFile(folder, path);
+    const { pid } = spawnSync(process.execPath, ['--version']);
+    writeFileSync(folder.lockFile, JSON.stringify({ ...JSON.parse(readLockFile(folder)!), pid }));
     (await acquireClusterLock(folder)).release();
   }
   expect([existsSync(stale), existsSync(unrelated)]).toEqual([false, true]);
+});
+
+it("replaces a lock file that isn't JSON", async () => {
+  writeFileSync(folder.lockFile, join(root, 'course-left'));
+  const lock = await acquireClusterLock(folder);
+  expect(JSON.parse(readLockFile(folder)!)).toMatchObject({ pid: process.pid });
+  lock.release();
 });

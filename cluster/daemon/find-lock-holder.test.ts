@@ -94,14 +94,13 @@ it("ignores a lock from another host whose daemon doesn't respond", async () => 
 });
 
 it.skipIf(process.platform !== 'linux')(
-  'finds a daemon from an older version by its open files',
+  'finds a daemon without a lock file by its open files',
   async () => {
     const staleRunFolder = join(root, 'course-gone');
     const copy = createFolder('copy');
     const log = openSync(join(folder.state, 'log.0'), 'a');
     const daemon = spawn('sleep', ['60'], { stdio: ['ignore', log, 'ignore'] });
     for (const target of [folder, copy]) {
-      writeFileSync(target.lockFile, staleRunFolder);
       writeFileSync(target.running, JSON.stringify({ pid: daemon.pid, runFolder: staleRunFolder }));
     }
     const holder = await findLockHolder(folder);
@@ -118,7 +117,7 @@ it.skipIf(process.platform !== 'linux')(
 );
 
 it.skipIf(process.platform !== 'linux')(
-  'finds an older daemon even if it closes another file during the scan',
+  'finds such a daemon even if it closes another file during the scan',
   async () => {
     // Listing /proc/<pid>/fd briefly opens a descriptor of its own. Free some low numbers so that
     // it's listed before the log.
@@ -126,7 +125,6 @@ it.skipIf(process.platform !== 'linux')(
     const log = openSync(join(folder.state, 'log.0'), 'a');
     for (const spare of spares) closeSync(spare);
     const staleRunFolder = join(root, 'course-gone');
-    writeFileSync(folder.lockFile, staleRunFolder);
     writeFileSync(folder.running, JSON.stringify({ pid: process.pid, runFolder: staleRunFolder }));
     const holder = await findLockHolder(folder).finally(() => closeSync(log));
     expect(holder).toMatchObject({ isReachable: false });

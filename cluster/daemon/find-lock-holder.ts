@@ -1,7 +1,7 @@
 import type { ClusterFolder } from './cluster-folder.ts';
 import { sendControlRequest } from './control/control-client.ts';
 import { sendFileSignal } from './file-signal.ts';
-import { findLegacyHolder } from './find-legacy-holder.ts';
+import { findUnlockedDaemon } from './find-unlocked-daemon.ts';
 import { isAlive } from './is-alive.ts';
 import {
   isInSamePidNamespace,
@@ -11,12 +11,7 @@ import {
   removeStaleLock,
 } from './lock-file.ts';
 import type { LockHolder } from './lock-holder.ts';
-import {
-  getControlSocketPath,
-  isListening,
-  readRunningRecord,
-  removeRunFolder,
-} from './running-record.ts';
+import { getControlSocketPath, isListening, removeRunFolder } from './running-record.ts';
 
 /**
  * Finds the daemon that holds the cluster's lock, or returns undefined if there is none. Removes
@@ -24,20 +19,11 @@ import {
  */
 export async function findLockHolder(folder: ClusterFolder): Promise<LockHolder | undefined> {
   const lockText = readLockFile(folder);
-  if (lockText === undefined) return findWithoutLockFile(folder);
+  if (lockText === undefined) return findUnlockedDaemon(folder);
   const lock = parseLockFile(folder, lockText);
-  const holder =
-    typeof lock === 'string'
-      ? await findLegacyHolder(folder, lock)
-      : lock && (await findLiveHolder(folder, lock));
+  const holder = lock && (await findLiveHolder(folder, lock));
   if (!holder) removeStaleLock(folder, lockText);
   return holder;
-}
-
-/** Falls back to the running record, for when only the lock file has been deleted. */
-function findWithoutLockFile(folder: ClusterFolder): Promise<LockHolder | undefined> | undefined {
-  const record = readRunningRecord(folder);
-  return record && findLegacyHolder(folder, record.runFolder);
 }
 
 async function findLiveHolder(

@@ -75,15 +75,10 @@ function isAlreadyExists(error: unknown): boolean {
 }
 
 /**
- * Parses a lock file. Older versions stored only the run directory, which is returned as a string.
- * Returns undefined if the file is incomplete, or if it came with a copied workspace and so belongs
- * to the original's cluster.
+ * Parses a lock file. Returns undefined if the file is incomplete, or if it came with a copied
+ * workspace and so belongs to the original's cluster.
  */
-export function parseLockFile(
-  { lockFile }: ClusterFolder,
-  text: string,
-): LockInfo | string | undefined {
-  if (!text.startsWith('{')) return text;
+export function parseLockFile({ lockFile }: ClusterFolder, text: string): LockInfo | undefined {
   try {
     const info = JSON.parse(text) as LockInfo;
     return isCopyOf(getFileIdentity(lockFile), info) ? undefined : info;

@@ -12,35 +12,30 @@ import {
 } from './running-record.ts';
 
 /**
- * Finds a daemon started by an older version of `course`. Its lock file contains only the path of
- * its run directory, which may be gone, and a copied workspace has the same lock file. The
- * process's open files show which cluster it's really running.
+ * Finds a daemon whose lock file has been deleted, by its running record. Its run directory may be
+ * gone too, and a copied workspace has the same record, so the process's open files show which
+ * cluster it's really running.
  */
-export async function findLegacyHolder(
-  folder: ClusterFolder,
-  runFolder: string,
-): Promise<LockHolder | undefined> {
-  const pid = readRunningRecord(folder)?.pid;
-  const socket = getControlSocketPath({ runFolder });
+export async function findUnlockedDaemon(folder: ClusterFolder): Promise<LockHolder | undefined> {
+  const record = readRunningRecord(folder);
+  if (!record) return undefined;
+  const { pid, runFolder } = record;
+  const socket = getControlSocketPath(record);
   const isReachable = await isListening(socket, folder.running);
-  const isStarting = !isReachable && (await isListening(join(runFolder, 'life'), folder.lockFile));
-  const hasStateOpen = pid === undefined ? undefined : hasOpenFileIn(pid, folder.state);
-  if (!(hasStateOpen ?? isReachable) && !isStarting) {
+  if (!(hasOpenFileIn(pid, folder.state) ?? isReachable)) {
     if (!isReachable) removeRunFolder(runFolder);
     return undefined;
   }
   return {
     isReachable,
     unreachableReason: `Your cluster is running as process ${pid}, but commands can't reach it because its directory ${runFolder} was deleted.`,
-    isAlive: () => pid !== undefined && isAlive(pid),
+    isAlive: () => isAlive(pid),
     stop: async (options) => {
       if (isReachable) return sendControlRequest(socket, { ask: 'stop', ...options });
-      if (pid !== undefined) process.kill(pid, 'SIGTERM');
+      process.kill(pid, 'SIGTERM');
       return null;
     },
-    kill: () => {
-      if (pid !== undefined) process.kill(pid, 'SIGKILL');
-    },
+    kill: () => process.kill(pid, 'SIGKILL'),
   };
 }
 
