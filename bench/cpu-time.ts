@@ -88,7 +88,11 @@ function cgroupPrefix(pid: number): string {
 }
 
 /** Runs a command to completion and returns the CPU seconds used by it and all its descendants. */
-type CpuMeter = (program: string, args: readonly string[], env?: NodeJS.ProcessEnv) => number;
+export type CpuMeter = (
+  program: string,
+  args: readonly string[],
+  env?: NodeJS.ProcessEnv,
+) => number;
 
 /** Returns the CPU meters that work on this machine, best first. */
 export function findCpuMeters(): CpuMeter[] {

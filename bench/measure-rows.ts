@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Exercise, readCatalog } from '../exercises/catalog.ts';
 import { courseRoot, openGrader } from '../grader/index.ts';
-import { benchIncrementalChanges } from './change-rows.ts';
+import { benchIncrementalChanges, benchTeams } from './change-rows.ts';
 import { benchCluster } from './cluster-rows.ts';
 import { benchConnections } from './connection-rows.ts';
 import { benchFlood } from './flood-rows.ts';
@@ -16,6 +16,7 @@ import { copyWithoutTypeScript, installCourse } from './installed-course.ts';
 import { benchList } from './list-rows.ts';
 import { timeRuns } from './measure.ts';
 import type { BenchOptions, RowGroup } from './options.ts';
+import { benchProject } from './project-rows.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
 import type { Row } from './row.ts';
 import { benchSaves } from './save-rows.ts';
@@ -40,6 +41,7 @@ const benchmarks: Record<RowGroup, Benchmark> = {
   class: () => benchClassGrading(programWithoutTypeScript(), folder, catalog, learners),
   workers: () => benchWorkers(installed.program, folder, catalog, learners),
   changes: () => benchIncrementalChanges(installed.program, folder, catalog.slice(0, 3)),
+  teams: () => benchTeams(installed.program, folder, catalog.slice(0, 3)),
   cold: () => benchColdGrading(programWithoutTypeScript(), folder, exercise),
   warm: () => benchWarmGrading(programWithoutTypeScript(), folder, exercise),
   saves: () => benchSaves(programWithoutTypeScript(), folder, catalog),
@@ -49,6 +51,7 @@ const benchmarks: Record<RowGroup, Benchmark> = {
   connections: benchConnections,
   images: () => benchImages(installed.program, folder),
   flood: benchFlood,
+  project: () => benchProject(installed.program, folder),
   install: () => benchInstall(installed),
 };
 for await (const row of await benchmarks[group as RowGroup]()) process.send!({ row });

@@ -7,6 +7,7 @@ export const rowGroups = {
   class: 'grading a class on all exercises vs. npx vitest run for each learner',
   workers: 'grading a class with two database workers vs. locally with --jobs 2',
   changes: 'a comment and a new file in classes of 120 and 1,200 vs. a full report',
+  teams: 'grading and a comment in such classes with teams of three vs. without teams',
   cold: 'grading one exercise from a cold start vs. npx vitest run on its suite',
   warm: "one exercise from save to verdict vs. vitest's warm re-run",
   saves: "the slowest save and its first failure vs. the median exercise's save",
@@ -16,6 +17,7 @@ export const rowGroups = {
   connections: 'connections to a Service, alone and 200 at once, vs. a plain Node server',
   images: 'real images: loading vs. podman load, Pod startup, memory and disk',
   flood: 'quiet clients and leases in a flood of lists vs. a first-come queue',
+  project: "checking the final project's model solution vs. loading its client library",
   install: 'size and package count of a production install',
 } as const;
 

@@ -1,6 +1,6 @@
+import assert from 'node:assert';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect } from 'vitest';
 import { createProject } from '../../../cluster/goals/concierge/project.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import type { Variant } from './variants.ts';
@@ -12,7 +12,7 @@ export function writeController(dir: string, edits: Variant['edits'] = []): stri
     'utf8',
   );
   for (const [find, replacement] of edits) {
-    expect(code).toContain(find);
+    assert(code.includes(find), `The model solution doesn't contain: ${find}`);
     code = code.replace(find, () => replacement);
   }
   createProject(dir);
