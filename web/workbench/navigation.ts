@@ -18,7 +18,6 @@ const routeTitles = {
   summary: msg('What you’ve built'),
   milestones: msg('Choose a milestone'),
   recap: msg('Welcome back'),
-  map: msg('Contents'),
 };
 
 /** Longer hashes are cut off before they're compared or shown. */

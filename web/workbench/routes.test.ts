@@ -42,7 +42,6 @@ it.each([
   ['simulation/etcd/mvcc-store', { kind: 'simulation', id: 'etcd/mvcc-store' }],
   ['simulation/scheduler/gang-scheduling', { kind: 'simulation', title: 'Gang scheduling' }],
   ['lesson/etcd/watch', { redirect: 'lessons/etcd/watch/' }],
-  ['map', { redirect: './#contents' }],
   ['finale', { kind: 'finale' }],
 ])('the released address #%s still opens', (hash, expected) => {
   expect(route(hash)).toMatchObject(expected);

@@ -17,7 +17,7 @@ import {
   titleOf,
 } from '../../learner/index.ts';
 import { type Challenge, findItem, listChallenges } from '../../presenter/index.ts';
-import { contentsAddress, lessonAddress, milestonesAddress } from '../frame/addresses.ts';
+import { lessonAddress, milestonesAddress } from '../frame/addresses.ts';
 import { worksInBrowser } from '../frame/site-steps.ts';
 
 /** Something that `workbench.html#<hash>` opens. People bookmark these, so they must not change. */
@@ -34,8 +34,7 @@ export interface Route {
     | 'finale'
     | 'summary'
     | 'lesson'
-    | 'milestones'
-    | 'map';
+    | 'milestones';
   readonly id: string;
   /** The title of its lesson or exercise, if it has one. */
   readonly title?: string;
@@ -61,7 +60,6 @@ export function listRoutes(outline: Outline): Route[] {
     ...listChallenges(itemsOf(outline)).map(toChallengeRoute),
     { hash: 'recap', kind: 'recap', id: '' },
     { hash: `simulation/${storyId}`, kind: 'story', id: storyId },
-    { hash: 'map', kind: 'map', id: '', redirect: contentsAddress },
     milestones,
     finale,
     summary,
