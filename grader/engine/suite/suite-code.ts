@@ -22,7 +22,7 @@ const cache = new Map<string, SuiteCode>();
  * present and differ. Throws an error naming the directory if there is neither.
  */
 export async function loadSuiteCode(id: string, answerKey: string): Promise<SuiteCode> {
-  const built = cache.get(answerKey) ?? readBuiltSuite(id);
+  const built = cache.get(answerKey) ?? readBuilt<SuiteCode>(compiledSuitePath(id));
   const source = join(answerKey, secretFiles.suite);
   if (!existsSync(source)) {
     if (!built)
@@ -68,12 +68,6 @@ function normalizeLocation(code: string, folder: string, id: string): string {
     .replaceAll(`\n// ${relativeFolder}/`, `\n// grader/answer-keys/${id}/`)
     .replaceAll('\n// libraries/', '\n// exercises/')
     .replace(/__toESM\(require\(("[^"]*")\)\)/g, '__toESM(require($1), 1)');
-}
-
-/** Ignores a suite from an older build, which has no list of tests. */
-function readBuiltSuite(id: string): SuiteCode | undefined {
-  const built = readBuilt<SuiteCode>(compiledSuitePath(id));
-  return built?.tests && built;
 }
 
 function cacheSuite(answerKey: string, suite: SuiteCode): SuiteCode {
