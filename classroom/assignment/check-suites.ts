@@ -1,7 +1,6 @@
 import { join } from 'node:path';
-import type { BuildFailure } from 'esbuild';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
-import { loadSuiteCode } from '../../grader/hosting.ts';
+import { describeLoadError, loadSuiteCode } from '../../grader/hosting.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import type { Assignment } from './assignment.ts';
 
@@ -24,17 +23,4 @@ export async function checkSuites(
       );
     }
   }
-}
-
-/**
- * Formats a load error. esbuild errors have a location, while engine errors only have a message.
- */
-function describeLoadError(error: Error & Partial<BuildFailure>): string {
-  const [buildError] = error.errors ?? [];
-  if (!buildError)
-    return error.message
-      .split('\n')[0]!
-      .replace(/^(?:Error: )?(?:the suite failed to load: )?/, '');
-  const { text, location } = buildError;
-  return location ? `line ${location.line}: ${text}` : text;
 }

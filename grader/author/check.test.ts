@@ -99,6 +99,20 @@ describe('checkExercise', () => {
       /suite\.test\.ts: is empty/,
     ],
     [
+      'a suite that imports a missing name',
+      () =>
+        writeFileSync(
+          secretPath('suite.test.ts'),
+          "import { nothing } from '#small-cluster'; nothing();",
+        ),
+      /suite\.test\.ts: doesn't load: line 1: No matching export .* "nothing"/,
+    ],
+    [
+      'a suite that throws while it loads',
+      () => writeFileSync(secretPath('suite.test.ts'), "throw new Error('no fixture');"),
+      /suite\.test\.ts: doesn't load: .*no fixture/,
+    ],
+    [
       'a stray file',
       () => writeFileSync(publicPath('notes.txt'), 'x'),
       /notes\.txt: doesn't belong in an exercise/,

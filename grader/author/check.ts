@@ -11,6 +11,9 @@ import {
 } from '../../exercises/index.ts';
 import { courseRoot } from '../course-root.ts';
 import type { Grader } from '../engine/grader.ts';
+import { describeLoadError } from '../engine/suite/describe-load-error.ts';
+import { loadSuiteCode } from '../engine/suite/suite-code.ts';
+import { MachineFault } from '../machine-fault.ts';
 import type { ResultRecord } from '../verdict/record.ts';
 import { checkExerciseFiles } from './check-files.ts';
 import { checkMutants } from './check-mutants.ts';
@@ -44,6 +47,7 @@ export interface CheckOptions {
 /**
  * Verifies that an exercise is ready for learners:
  * - No file is missing, empty or stray.
+ * - The suite loads.
  * - The stub compiles and earns no points.
  * - The reference solution and every accepted (alternative) solution pass.
  * - Every mutant (the reference with a deliberate bug) fails the tests that it lists,
@@ -59,6 +63,8 @@ export async function checkExercise(
 ): Promise<Finding[]> {
   const fileFindings = checkExerciseFiles(exercise);
   if (hasErrors(fileFindings)) return fileFindings;
+  const suiteFindings = await checkSuiteLoads(exercise);
+  if (hasErrors(suiteFindings)) return [...fileFindings, ...suiteFindings];
   const variantGrader = new VariantGrader(exercise, grader);
   try {
     const basicFindings = [
@@ -80,6 +86,17 @@ export async function checkExercise(
     ];
   } finally {
     await variantGrader.close();
+  }
+}
+
+async function checkSuiteLoads({ id, answerKey }: Exercise): Promise<Finding[]> {
+  try {
+    await loadSuiteCode(id, answerKey);
+    return [];
+  } catch (error) {
+    if (error instanceof MachineFault) throw error;
+    const problem = `doesn't load: ${describeLoadError(error as Error)}`;
+    return [new AuthorError(join(answerKey, secretFiles.suite), '', problem, 'correct the error')];
   }
 }
 
