@@ -25,6 +25,7 @@ const outdatedHashes: Readonly<Record<string, readonly string[]>> = {
     'abc4a018209d176fc3f6a98996315435be3be408c08dd3ae4c269b041062d7f2',
     '697b11ab2378436e76eea8122ca4204f1d61780faa75bc3dc8fda3de56c5b10e',
     '9adf651d71026b25ee743aaf845a47dfde76386cd68eb9b0961cc877332ba15d',
+    'd592566e0f8a30df82c7c7355e13fc16f02fbeaa9343e7d5e6ba9ec729e2bcbf',
   ],
   'tsconfig.json': [
     'c8c90deb540422a286e44ef15269ae177553d92360b1cab40cf76d8b58bd239b',

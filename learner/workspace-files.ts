@@ -107,9 +107,6 @@ test('picks the only node, however busy it is', () => {
 });
 \`\`\`
 
-Importing a value from \`course/kit\`, as this test does, also adds the newer functions that the grader has and your
-Node may lack, such as \`Object.groupBy\`. If you don't need a value, write \`import 'course/kit';\` first.
-
 Node only strips types, so it's stricter than vitest and the grader. Import types with \`import type\`, end relative
 imports in \`.ts\`, and avoid enums, namespaces and parameter properties.
 

@@ -11,7 +11,7 @@ import type { Question } from '../store/questions.ts';
 import type { Findings } from './findings.ts';
 import { askAboutLateJoiners } from './late-joiners.ts';
 
-/** Who each adjustment was made for, by table and position. The log is append-only. */
+/** Who each adjustment was made for, by table and position. Rows never leave the log. */
 type Owners = Readonly<Record<string, readonly Owner[]>>;
 
 /** Who a class's students and adjustments were as of its last run. */

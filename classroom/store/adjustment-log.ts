@@ -37,7 +37,7 @@ export class ConcurrentChangeError extends Error {
   override readonly name = 'DecidedMeanwhile';
 }
 
-/** An append-only log of teachers' manual adjustments, which survives regrading and new submissions. */
+/** A log of teachers' manual adjustments, which survives regrading and new submissions. */
 export class AdjustmentLog {
   constructor(
     private readonly database: Database,

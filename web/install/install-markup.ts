@@ -21,7 +21,7 @@ export function installMarkup(link: Link, assets: string): Markup {
 <span>npm init -y</span>
 <span>npm install --ignore-scripts <span class="install-source">../${tarballName}</span></span>`;
   return markup`<div class="install">
-<p>${interpolateHtml(t('Install it to get a cluster that works with the real <code>kubectl</code>, troubleshooting goals, a debugger and your own editor. You need <a href="https://nodejs.org" target="_blank">Node</a> 20.19 or newer.'))}</p>
+<p>${interpolateHtml(t('Install it to get a cluster that works with the real <code>kubectl</code>, troubleshooting goals, a debugger and your own editor. You need <a href="https://nodejs.org" target="_blank">Node</a> 26 or newer.'))}</p>
 <p>${interpolateHtml(t('<strong>On a Mac</strong>, these steps give you most of the course. For isolated Pods, NetworkPolicies, real images and sandboxed grading, clone its repository and use the dev container instead: see <code>docs/container.md</code> there. Neither has been run on a real Mac yet.'))}</p>
 <p>${interpolateHtml(t('<strong>On Windows</strong>, the cluster requires WSL: run <code>wsl --install</code> in PowerShell, then follow these steps in Ubuntu. Lessons and exercises work without it. If PowerShell blocks scripts, use <code>npm.cmd</code> and <code>npx.cmd</code>.'))}</p>
 <p>${interpolateHtml(t('<strong>On Linux</strong>, isolation needs bubblewrap, which Ubuntu blocks by default. After you install the course, <code>npx course doctor</code> prints the command that you need.'))}</p>

@@ -15,6 +15,7 @@ import {
   readCourseOutline,
 } from '../../../learner/index.ts';
 import { getMirrorDir, readLabel, writeLabel } from '../../../learner/mirror/mirror-store.ts';
+import { workspaceFiles } from '../../../learner/workspace-files.ts';
 import { loadWorkspace } from '../../../web/storage/load/load-workspace.ts';
 import { listZip } from '../../../web/storage/load/sources.ts';
 import { createTempDir } from '../../support/create-temp-dir.ts';
@@ -47,65 +48,63 @@ function restoreWorkspace(release: string) {
   };
 }
 
-describe.each([
-  'ee9ba68',
-  'e1bf4cbc',
-  '0d69a0a9',
-  'bee4f7cd',
-  'ba41c135',
-  '0.9.0',
-  '0.10.0',
-  '0.11.0',
-  '0.12.0',
-])('from %s,', (release) => {
-  const options = nightlyUnless(release === '0.10.0');
+const versions = ['0.9.0', '0.10.0', '0.11.0', '0.12.0'];
 
-  it('a workspace keeps its progress and the code that was reset', options, async () => {
-    const workspace = restoreWorkspace(release);
-    const verdict = JSON.parse(workspace.read(`.course/verdicts/${id}.json`));
-    const { code, err } = await workspace.run('undo');
-    // The archive leaves out the other exercises, so the course adds them.
-    expect({ code, err: err.replace(/^New in this version.*\n/gm, '') }).toEqual({
-      code: 0,
-      err: '',
-    });
-    expect(workspace.read(`${id}.ts`)).toContain(`// Solved with ${release}.`);
-    expect(workspace.readExercises()[id]).toMatchObject(history);
-    expect(workspace.open().courseVersion).toBe(courseVersion);
-
-    const { format, results } = JSON.parse(
-      (await workspace.run('grade', id, '--reporter', 'json')).out,
-    );
-    expect(format).toBe('course/results/v1');
-    expect(results).toMatchObject([{ status: 'passed', course: { version: courseVersion } }]);
-    const { inputHash: _, ...record } = verdict;
-    expect(Object.keys(results[0])).toEqual(expect.arrayContaining(Object.keys(record)));
-  });
-});
-
-describe.each(['bee4f7cd', 'ba41c135', '0.9.0', '0.10.0', '0.11.0', '0.12.0'])(
-  'without the .course/ of %s,',
+describe.each(['ee9ba68', 'e1bf4cbc', '0d69a0a9', 'bee4f7cd', 'ba41c135', ...versions])(
+  'from %s,',
   (release) => {
-    it('the data directory has the progress and the code', nightly, async () => {
+    const options = nightlyUnless(release === '0.10.0');
+
+    it('a workspace keeps its progress and the code that was reset', options, async () => {
       const workspace = restoreWorkspace(release);
-      workspace.remove('.course');
-      workspace.remove('.course-progress');
-      expect(await workspace.run('reset', id, '--to', 'passing', '--yes')).toMatchObject({
+      const verdict = JSON.parse(workspace.read(`.course/verdicts/${id}.json`));
+      const { code, err } = await workspace.run('undo');
+      // The archive leaves out the other exercises, so the course adds them.
+      expect({ code, err: err.replace(/^New in this version.*\n/gm, '') }).toEqual({
         code: 0,
+        err: '',
       });
       expect(workspace.read(`${id}.ts`)).toContain(`// Solved with ${release}.`);
       expect(workspace.readExercises()[id]).toMatchObject(history);
-    });
+      expect(workspace.open().courseVersion).toBe(courseVersion);
 
-    it('a clone has the progress', nightly, async () => {
-      const workspace = restoreWorkspace(release);
-      workspace.remove('.course');
-      rmSync(workspace.mirror, { recursive: true });
-      expect(await workspace.run('list')).toMatchObject({ code: 0 });
-      expect(workspace.readExercises()[id]).toMatchObject(history);
+      const { format, results } = JSON.parse(
+        (await workspace.run('grade', id, '--reporter', 'json')).out,
+      );
+      expect(format).toBe('course/results/v1');
+      expect(results).toMatchObject([{ status: 'passed', course: { version: courseVersion } }]);
+      const { inputHash: _, ...record } = verdict;
+      expect(Object.keys(results[0])).toEqual(expect.arrayContaining(Object.keys(record)));
     });
   },
 );
+
+describe.each(['bee4f7cd', 'ba41c135', ...versions])('without the .course/ of %s,', (release) => {
+  it('the data directory has the progress and the code', nightly, async () => {
+    const workspace = restoreWorkspace(release);
+    workspace.remove('.course');
+    workspace.remove('.course-progress');
+    expect(await workspace.run('reset', id, '--to', 'passing', '--yes')).toMatchObject({
+      code: 0,
+    });
+    expect(workspace.read(`${id}.ts`)).toContain(`// Solved with ${release}.`);
+    expect(workspace.readExercises()[id]).toMatchObject(history);
+  });
+
+  it('a clone has the progress', nightly, async () => {
+    const workspace = restoreWorkspace(release);
+    workspace.remove('.course');
+    rmSync(workspace.mirror, { recursive: true });
+    expect(await workspace.run('list')).toMatchObject({ code: 0 });
+    expect(workspace.readExercises()[id]).toMatchObject(history);
+  });
+});
+
+it.each(versions)("replaces the README of %s if the learner hasn't edited it", async (release) => {
+  const workspace = restoreWorkspace(release);
+  expect(await workspace.run('update')).toMatchObject({ code: 0 });
+  expect(workspace.read('README.md')).toBe(workspaceFiles['README.md']);
+});
 
 it("updates a workspace of 0.10.0 without touching the learner's settings or instructions", async () => {
   const workspace = restoreWorkspace('0.10.0');
