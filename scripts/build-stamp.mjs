@@ -9,7 +9,8 @@ const stampFile = 'dist/build.json';
 const rootFiles = ['esbuild.config.mjs', 'package.json', 'package-lock.json', 'tsconfig.json'];
 const sourcePattern = /\.(tsx?|json|mjs)$|^classroom\/pipelines\//;
 /** Matches test-only files, and the directories that the build itself generates. */
-const ignoredPattern = /\.test\.tsx?$|\/testing$|^cluster\/kubernetes\/found$|^grader\/classroom$/;
+const ignoredPattern =
+  /\.test\.tsx?$|\/testing$|^cluster\/kubernetes\/generated$|^grader\/classroom$/;
 
 /** Returns the stamp that a build of the current directory would get. */
 export function computeStamp() {

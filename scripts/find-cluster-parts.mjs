@@ -5,11 +5,11 @@ import { join } from 'node:path';
 
 const header = '// The build writes this file from the folders that it finds: npm run build.\n';
 
-/** Generates `cluster/kubernetes/found/` under `root`. */
+/** Generates `cluster/kubernetes/generated/` under `root`. */
 export function findClusterParts(root) {
   const exercises = join(root, 'exercises');
   const kubernetesDir = join(root, 'cluster', 'kubernetes');
-  const outDir = join(kubernetesDir, 'found');
+  const outDir = join(kubernetesDir, 'generated');
   mkdirSync(outDir, { recursive: true });
   writeIfChanged(
     join(outDir, 'components.ts'),

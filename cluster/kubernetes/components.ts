@@ -1,6 +1,6 @@
 import type { ComponentDefinition } from './component.ts';
-import { components as found } from './found/components.ts';
+import { components as generated } from './generated/components.ts';
 import { controllerManager } from './manager/controller-manager.ts';
 
 /** Every component that acts as a client of the apiserver. */
-export const components: readonly ComponentDefinition[] = [controllerManager, ...found];
+export const components: readonly ComponentDefinition[] = [controllerManager, ...generated];

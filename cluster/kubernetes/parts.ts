@@ -1,4 +1,4 @@
-import type { ExerciseModules } from './found/exercises.ts';
+import type { ExerciseModules } from './generated/exercises.ts';
 
 /**
  * The modules that make up the cluster, by exercise ID. Each is a reference solution or the
