@@ -19,6 +19,8 @@ export interface ClusterLock {
    * or a client has requested a stop through a signal file.
    */
   onStop: (options: StopOptions) => void;
+  /** Checks now for a reason to stop, instead of at the next interval. */
+  poll(): void;
   /** Releases the lock and removes the run directory. */
   release(): void;
 }
@@ -57,13 +59,14 @@ function monitorLock(folder: ClusterFolder, runFolder: string): ClusterLock {
     runFolder,
     onPoll: () => {},
     onStop: () => process.exit(1),
+    poll: () => pollLock(folder, text, lock),
     release() {
       clearInterval(pollTimer);
       removeRunFolder(runFolder);
       if (readLockFile(folder) === text) rmSync(folder.lockFile, { force: true });
     },
   };
-  const pollTimer = setInterval(() => pollLock(folder, text, lock), pollIntervalMs).unref();
+  const pollTimer = setInterval(lock.poll, pollIntervalMs).unref();
   return lock;
 }
 

@@ -176,6 +176,8 @@ async function serveUntilShutdown(
   lock.onStop = shutDown;
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const)
     process.on(signal, () => void shutDown());
+  // A request to stop may have arrived since the last poll, and the parent mustn't report a start.
+  lock.poll();
 }
 
 /** Runs the daemon in this process. */

@@ -1,6 +1,7 @@
 import {
   examinePods,
   findCluster,
+  type RunningCluster,
   setGpus,
   startCluster,
   stopCluster,
@@ -55,10 +56,10 @@ export async function up({ nodes, gpus, debug, ...options }: UpOptions): Promise
     return started;
   });
   for (const remark of remarks) printText(`${remark}\n`, process.stderr);
-  if (gpus !== undefined) await applyGpuCount(root, gpus);
+  if (gpus !== undefined) await applyGpuCount(gpus, options);
   await askIfPodsWait(options);
   if (!isNew) {
-    warnIfOutdated(await findCluster(root), options);
+    warnIfOutdated(await requireStillRunning(options), options);
     const { debugPort: activePort } = running;
     const debugHint = activePort
       ? `\n${formatClusterDebugInstructions(activePort)}`
@@ -67,32 +68,47 @@ export async function up({ nodes, gpus, debug, ...options }: UpOptions): Promise
       addWorkspaceFlag(formatAlreadyRunning(running) + (debugPort ? debugHint : ''), options),
     );
   }
-  const view = await (await findCluster(root))?.view();
-  if (nodes && view && view.nodes.length !== nodes)
+  const pods = await examinePods();
+  const view = await callCluster(options, (cluster) => cluster.view());
+  if (nodes && view.nodes.length !== nodes)
     printText(
       `${addWorkspaceFlag(formatNodeCountUnchanged(view.nodes.length), options)}\n`,
       process.stderr,
     );
-  const text = formatClusterStarted(
-    view ?? { parts: [], addons: [] },
-    getKubectlInstallHint(),
-    await examinePods(),
-  );
+  const text = formatClusterStarted(view, getKubectlInstallHint(), pods);
   printText(addWorkspaceFlag(text, options));
   if (debugPort) printText(`\n${formatClusterDebugInstructions(debugPort)}`);
 }
 
-async function applyGpuCount(root: string, count: number): Promise<void> {
-  const cluster = await findCluster(root);
-  if (!cluster) return;
-  await setGpus(cluster, count).catch((error: Error) => {
-    throw new UsageError(
-      t("The cluster is running, but its GPUs couldn't be set: {reason}", {
-        reason: error.message,
-      }),
-      t('To look for the cause, run: npx course cluster status'),
-    );
-  });
+/** Another command can stop the cluster at any time, so call this last before saying that it's running. */
+async function requireStillRunning(options: UpOptions): Promise<RunningCluster> {
+  const cluster = await findCluster(findWorkspaceRoot(options));
+  if (cluster) return cluster;
+  throw new UsageError(
+    t('Your cluster has stopped.'),
+    addWorkspaceFlag(t('To restart it, run: npx course cluster up'), options),
+  );
+}
+
+/** If the cluster stops during the call, that error replaces the call's own result. */
+async function callCluster<T>(
+  options: UpOptions,
+  call: (cluster: RunningCluster) => Promise<T>,
+): Promise<T> {
+  return call(await requireStillRunning(options)).finally(() => requireStillRunning(options));
+}
+
+async function applyGpuCount(count: number, options: UpOptions): Promise<void> {
+  await callCluster(options, (cluster) =>
+    setGpus(cluster, count).catch((error: Error) => {
+      throw new UsageError(
+        t("The cluster is running, but its GPUs couldn't be set: {reason}", {
+          reason: error.message,
+        }),
+        t('To look for the cause, run: npx course cluster status'),
+      );
+    }),
+  );
   printText(formatGpuCount(count));
 }
 

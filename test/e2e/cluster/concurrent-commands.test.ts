@@ -81,6 +81,28 @@ it('stays down if it gets a request to stop while it starts', async () => {
   await sleep(1100);
   process.kill(pid, 'SIGCONT');
   const { stdout, stderr } = await up;
-  expect(stdout + stderr).toMatch(/stopped your cluster while it was starting|cluster is running/);
+  expect(stdout + stderr).toMatch(/stopped your cluster while it was starting|cluster has stopped/);
   await expect.poll(() => existsSync(folder.lockFile)).toBe(false);
+});
+
+it("doesn't say that a cluster is running if it was deleted just after it started", async () => {
+  const up = cluster('up');
+  onTestFinished(() => void up.kill('SIGKILL'));
+  await waitUntil(() => existsSync(folder.lockFile));
+  up.kill('SIGSTOP');
+  await waitUntil(() => existsSync(folder.running));
+  await cluster('down', '--delete');
+  up.kill('SIGCONT');
+  expect(await up).toMatchObject({
+    exitCode: 2,
+    stdout: '',
+    stderr: expect.stringContaining('Your cluster has stopped.'),
+  });
+});
+
+it("doesn't report a start if a request to stop is already waiting", async () => {
+  const up = cluster('up');
+  await waitUntil(() => existsSync(folder.lockFile));
+  writeFileSync(join(folder.path, 'stop'), '');
+  expect(await up).toMatchObject({ exitCode: 2, stdout: '' });
 });
