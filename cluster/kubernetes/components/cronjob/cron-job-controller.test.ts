@@ -150,6 +150,18 @@ describe('CronJobController', async () => {
     expect(eventReasons()).toEqual(['SuccessfulCreate']);
   });
 
+  it('starts no late Job if the starting deadline is 0', () => {
+    const { cluster, jobs, eventReasons } = setUp({
+      schedule: '0 * * * *',
+      startingDeadlineSeconds: 0,
+    });
+    cluster.advance(1);
+    cluster.clock.advance(200.5 * 3_600_000);
+    cluster.advance(15);
+    expect(jobs()).toEqual([]);
+    expect(new Set(eventReasons())).toEqual(new Set(['MissSchedule']));
+  });
+
   it('records Events when Jobs are created, complete, are deleted or go missing', () => {
     const { cluster, finishAllJobs, jobs, eventReasons } = setUp({ successfulJobsHistoryLimit: 0 });
     cluster.advance(65);

@@ -55,7 +55,7 @@ export class CronJobController implements Controller {
       return undefined;
     }
     const { due, hasMissedMany } = suspend ? {} : findDueTime(cronJob, clock.now());
-    if (hasMissedMany && !cronJob.spec.startingDeadlineSeconds)
+    if (hasMissedMany && cronJob.spec.startingDeadlineSeconds === undefined)
       events.event(cronJob, 'Warning', 'TooManyMissedTimes', tooManyMissedMessage);
     const failure = captureError(() => due && this.#startJob(cronJob, jobs, due));
     this.#updateStatus(cronJob, failure ? undefined : due);
@@ -84,8 +84,8 @@ export class CronJobController implements Controller {
 
   #startJob(cronJob: Stored<CronJob>, jobs: readonly Stored<Job>[], due: number): void {
     const { clock, events } = this.#options;
-    const { concurrencyPolicy, startingDeadlineSeconds } = cronJob.spec!;
-    if (startingDeadlineSeconds && clock.now() - due > startingDeadlineSeconds * 1000) {
+    const { concurrencyPolicy, startingDeadlineSeconds = Infinity } = cronJob.spec!;
+    if (clock.now() - due > startingDeadlineSeconds * 1000) {
       const time = new Date(due).toUTCString().replace('GMT', '+0000');
       const message = `Missed scheduled time to start a job: ${time}`;
       events.event(cronJob, 'Warning', 'MissSchedule', message);
