@@ -97,6 +97,8 @@ describe('the user', () => {
     ['65532:65532', {}, 65532, 65532],
     ['postgres:staff', { runAsUser: 1000 }, 1000, 0],
     ['postgres', { runAsGroup: 7 }, 999, 7],
+    ['postgres', { runAsUser: 0 }, 0, 0],
+    ['postgres', { runAsGroup: 0 }, 999, 0],
   ])('for USER %j with %j is %d:%d', (User, securityContext, uid, gid) => {
     const { user, fakedCapabilities } = plan({ User }, { securityContext });
     expect([user, fakedCapabilities.length > 0]).toEqual([{ uid, gid }, uid === 0]);

@@ -24,6 +24,19 @@ it('reports how many disruptions a budget allows', () => {
   });
 });
 
+it.each([
+  [{ maxUnavailable: 0 }, 0],
+  [{ minAvailable: 0 }, 3],
+])('with %j, allows %i disruptions of three Pods', (limit, disruptionsAllowed) => {
+  const cluster = new TestCluster(parts);
+  const spec = { ...limit, selector: { matchLabels: { app: 'web' } } };
+  cluster.you.create('poddisruptionbudgets', { metadata: { name: 'web' }, spec });
+  cluster.deploy('web', 3);
+  cluster.advance(10);
+  const { status } = cluster.you.get('poddisruptionbudgets', 'default', 'web');
+  expect(status).toMatchObject({ currentHealthy: 3, disruptionsAllowed });
+});
+
 it("keeps an evicted Pod in disruptedPods until it's gone or two minutes have passed", () => {
   const cluster = new TestCluster(parts);
   const selector = { matchLabels: { app: 'web' } };

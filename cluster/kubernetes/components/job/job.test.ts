@@ -77,6 +77,35 @@ it('fails a Job at its deadline and deletes it when its TTL expires', () => {
   expect([cluster.you.list('jobs').items, cluster.pods]).toEqual([[], []]);
 });
 
+describe("a value of 0 isn't taken as unset", () => {
+  it('deletes a Job with a TTL of 0 as soon as it finishes', () => {
+    createJob({ ttlSecondsAfterFinished: 0 });
+    exitPod(running()[0]!, 0);
+    expect(cluster.you.list('jobs').items).toEqual([]);
+  });
+
+  it.each([
+    [{ backoffLimit: 0 }, 'BackoffLimitExceeded'],
+    [
+      { completionMode: 'Indexed', completions: 2, backoffLimitPerIndex: 0, maxFailedIndexes: 0 },
+      'MaxFailedIndexesExceeded',
+    ],
+  ])('fails a Job with %j at its first failure', (spec, reason) => {
+    createJob(spec);
+    exitPod(running()[0]!, 1);
+    expect(conditions()).toContainEqual(['Failed', reason]);
+  });
+
+  it.each([
+    [{ parallelism: 0 }, undefined],
+    [{ completions: 0 }, 'CompletionsReached'],
+    [{ activeDeadlineSeconds: 0 }, 'DeadlineExceeded'],
+  ])('runs no Pods for a Job with %j', (spec, reason) => {
+    createJob(spec);
+    expect([running(), conditions()?.at(-1)?.[1]]).toEqual([[], reason]);
+  });
+});
+
 it("creates no Pods for a suspended Job until it's resumed", () => {
   createJob({ suspend: true });
   expect(cluster.pods).toEqual([]);

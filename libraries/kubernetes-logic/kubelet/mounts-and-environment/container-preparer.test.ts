@@ -267,6 +267,8 @@ it('restricts a token to the Pod’s user or fsGroup', () => {
   expect(modeFor({})).toBe(0o644);
   expect(modeFor({ runAsUser: 1000 })).toBe(0o600);
   expect(modeFor({ fsGroup: 2000 })).toBe(0o640);
+  expect(modeFor({ runAsUser: 0 })).toBe(0o600);
+  expect(modeFor({ fsGroup: 0 })).toBe(0o640);
 });
 
 it('uses the image’s user to satisfy runAsNonRoot', () => {

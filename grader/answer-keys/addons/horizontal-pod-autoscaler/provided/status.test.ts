@@ -113,6 +113,12 @@ it('honors a custom stabilization window', () => {
   expect(harness.replicas).toBe(1);
 });
 
+it('scales down without waiting if the stabilization window is 0', () => {
+  const harness = start(3, { behavior: { scaleDown: { stabilizationWindowSeconds: 0 } } });
+  harness.runForMinutes(0.5);
+  expect(harness.replicas).toBe(1);
+});
+
 it("doesn't scale down right after a restart", () => {
   const harness = start(3);
   harness.runForMinutes(4);
