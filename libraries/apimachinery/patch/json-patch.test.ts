@@ -1,5 +1,6 @@
 import type { JsonPatchOperation } from 'course/kit';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
+import { Draft } from './draft.ts';
 import { applyJsonPatch } from './json-patch.ts';
 
 interface Case {
@@ -205,20 +206,18 @@ describe('applyJsonPatch', () => {
     expect(Object.keys(applyJsonPatch({}, patch.slice(1)) as object)).toHaveLength(10_000);
   });
 
-  it('takes time roughly linear in the number of operations', () => {
-    const cost = (count: number) => {
-      const patch = Array.from({ length: count }, (_, i) => {
-        return { op: 'add', path: `/f${i}`, value: i } as const;
-      });
-      const before = process.cpuUsage();
-      for (let i = 0; i < 5; i++) applyJsonPatch({}, patch);
-      const { user, system } = process.cpuUsage(before);
-      return user + system;
-    };
-    // The garbage collector and the compiler only ever add time, so the least is the truest.
-    const leastCost = (count: number) => Math.min(...Array.from({ length: 9 }, () => cost(count)));
-    // Copying the document for each operation would make the ratio 64.
-    expect(leastCost(8000) / leastCost(1000)).toBeLessThan(32);
+  it('copies the document once, however many operations there are', () => {
+    const copies = new Set<unknown>();
+    const { add } = Draft.prototype;
+    using _ = vi.spyOn(Draft.prototype, 'add').mockImplementation(function (this: Draft, ...args) {
+      copies.add(this.read(['data']));
+      add.apply(this, args);
+    });
+    const patch = Array.from({ length: 100 }, (_, i) => {
+      return { op: 'add', path: `/data/f${i}`, value: i } as const;
+    });
+    applyJsonPatch({ data: {} }, patch);
+    expect(copies.size).toBe(1);
   });
 
   it("doesn't share added values with their copies or with the patch", () => {
