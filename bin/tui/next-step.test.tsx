@@ -32,7 +32,7 @@ import {
   setPlace,
 } from '../../learner/index.ts';
 import { recordGrading } from '../../learner/progress/exercise-progress.ts';
-import { dateChoices, findNews, mergeProgress } from '../../learner/progress/merge-progress.ts';
+import { dateChoices, diffProgress, mergeProgress } from '../../learner/progress/merge-progress.ts';
 import { serializeSharedProgress } from '../../learner/progress/progress-format.ts';
 import { seededRandom } from '../../libraries/kit/random.ts';
 import { formatRecap, LearnerContext } from '../../presenter/index.ts';
@@ -166,7 +166,7 @@ class Learner {
 
 /** Merges what `.course-progress/` would bring. */
 function pull(ours: Progress, theirs: Progress): Progress {
-  const file = serializeSharedProgress(findNews(noProgress, theirs));
+  const file = serializeSharedProgress(diffProgress(noProgress, theirs));
   return mergeProgress(ours, parseProgress(file, '') as Progress);
 }
 

@@ -7,7 +7,7 @@ import { replaceManagedFile } from '../disk/replace-file.ts';
 import { readIfExists } from '../disk/try-read.ts';
 import { mergeProgress } from '../progress/merge-progress.ts';
 import { parseProgress, serializeProgress } from '../progress/progress-format.ts';
-import { hasNews } from '../progress/shared-progress.ts';
+import { hasChanges } from '../progress/shared-progress.ts';
 import { statePath } from '../state-path.ts';
 import { importLegacy } from '../versions/import-legacy.ts';
 import { listLogs, ObjectStore } from '../versions/object-store.ts';
@@ -63,7 +63,7 @@ function pullProgress(mirror: string, state: string): boolean {
     return true;
   }
   const ours = parseProgress(ourText, to);
-  if ('broken' in ours || !hasNews(ours, theirs)) return false;
+  if ('broken' in ours || !hasChanges(ours, theirs)) return false;
   // Without this list, the next read shares what was added through `.course-progress/`.
   const { sharedFiles: _, ...merged } = mergeProgress(ours, theirs);
   replaceManagedFile(to, serializeProgress(merged));

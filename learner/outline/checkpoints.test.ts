@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
 import { markSkipped } from '../progress/decisions.ts';
 import { exerciseProgress, recordGrading, withExercise } from '../progress/exercise-progress.ts';
-import { findNews, mergeProgress } from '../progress/merge-progress.ts';
+import { diffProgress, mergeProgress } from '../progress/merge-progress.ts';
 import { parseProgress, serializeSharedProgress } from '../progress/progress-format.ts';
 import {
   answerQuestion,
@@ -133,10 +133,13 @@ describe('a checkpoint', () => {
   it("doesn't repeat a question that was answered on either computer", () => {
     const here = answer(first, questions[0]!);
     const there = answer(first, questions[2]!);
-    const shared = parseProgress(serializeSharedProgress(findNews(here, there)), '') as Progress;
+    const shared = parseProgress(
+      serializeSharedProgress(diffProgress(here, there)),
+      '',
+    ) as Progress;
     for (const merged of [mergeProgress(here, shared), mergeProgress(there, here)]) {
       expect(pickRemainingQuestions(questions, merged, milestone)).toMatchObject([{ lesson: 'd' }]);
-      expect(findNews(merged, shared)).toEqual({});
+      expect(diffProgress(merged, shared)).toEqual({});
     }
   });
 
@@ -145,7 +148,10 @@ describe('a checkpoint', () => {
     const finished = { ...exerciseProgress(before, fit), checkpoint: 'finished' } as const;
     const here = withExercise(reviewQuestion(before, 'd', '2', right, 5), fit, finished);
     const there = skipCheckpoint(before, fit);
-    const shared = parseProgress(serializeSharedProgress(findNews(there, here)), '') as Progress;
+    const shared = parseProgress(
+      serializeSharedProgress(diffProgress(there, here)),
+      '',
+    ) as Progress;
     for (const merged of [mergeProgress(there, shared), mergeProgress(here, there)]) {
       expect(getCheckpointStatus(milestone, skipCheckpoint(merged, fit))).toBe('finished');
       expect(pickRemainingQuestions(questions, merged, milestone)).toEqual([]);
@@ -159,7 +165,10 @@ describe('a milestone that 0.10.0 closed with another goal', () => {
   const stored = { ...noProgress, goals: { cellar: { hints: 1, reachedAt: 5 } } };
   const practiced = markGoalReached(noProgress, 'cellar', 9);
   const share = (to: Progress, from: Progress) =>
-    mergeProgress(to, parseProgress(serializeSharedProgress(findNews(to, from)), '') as Progress);
+    mergeProgress(
+      to,
+      parseProgress(serializeSharedProgress(diffProgress(to, from)), '') as Progress,
+    );
 
   it('stays finished if that version reached the goal, on every computer', () => {
     const replayed = markGoalReached(stored, 'cellar', 9);

@@ -20,9 +20,9 @@ type Choice = (typeof choices)[number];
 
 /** Adds what `theirs` knows to `ours`. Neither the order of merges nor repeating one matters. */
 export function mergeProgress(ours: Progress, theirs: Progress): Progress {
-  const news = findNews(ours, theirs);
-  if (Object.keys(news).length === 0) return ours;
-  const { lessons, exercises, goals, skipped, changedAt, ...chosen } = news;
+  const changes = diffProgress(ours, theirs);
+  if (Object.keys(changes).length === 0) return ours;
+  const { lessons, exercises, goals, skipped, changedAt, ...chosen } = changes;
   // Their lessons and passes must not advance the estimated dates of our choices.
   const dated = dateChoices(ours, ours, 0);
   return {
@@ -39,7 +39,7 @@ export function mergeProgress(ours: Progress, theirs: Progress): Progress {
 }
 
 /** Returns the entries and choices that merging `theirs` would change, with their merged values. */
-export function findNews(ours: Progress, theirs: Progress): Partial<Progress> {
+export function diffProgress(ours: Progress, theirs: Progress): Partial<Progress> {
   const newer = choices.filter((each) =>
     isLater([getChangedAt(theirs, each), theirs[each]], [getChangedAt(ours, each), ours[each]]),
   );

@@ -11,7 +11,7 @@ import { dateAnswers } from './merge-answers.ts';
 import { dateChoices } from './merge-progress.ts';
 import { parseProgress, serializeProgress } from './progress-format.ts';
 import { noProgress, type Progress } from './progress-state.ts';
-import { hasNews, isInSync, syncProgress } from './shared-progress.ts';
+import { hasChanges, isInSync, syncProgress } from './shared-progress.ts';
 
 type Change = (progress: Progress) => Progress;
 
@@ -102,7 +102,7 @@ function update(paths: ProgressPaths, change: Change, notify: Notify): Progress 
   const now = Date.now();
   const changed = dateAnswers(before, dateChoices(before, change(before), now), now);
   if (changed === saved) return saved;
-  const after = hasNews(before, changed) ? syncProgress(paths.dir, changed) : changed;
+  const after = hasChanges(before, changed) ? syncProgress(paths.dir, changed) : changed;
   writeBackup(paths);
   replaceManagedFile(paths.path, serializeProgress(after));
   syncMirror(paths.dir, { logs: [] });

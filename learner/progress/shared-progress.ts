@@ -14,7 +14,7 @@ import { readIfExists } from '../disk/try-read.ts';
 import { listTrackedFiles } from '../git.ts';
 import { statePath } from '../workspace.ts';
 import { dateAnswers } from './merge-answers.ts';
-import { findNews, mergeProgress } from './merge-progress.ts';
+import { diffProgress, mergeProgress } from './merge-progress.ts';
 import { parseProgress, serializeSharedProgress } from './progress-format.ts';
 import { noProgress, type Progress } from './progress-state.ts';
 
@@ -25,12 +25,12 @@ export const sharedProgressFolder = '.course-progress';
 export function isInSync(dir: string, progress: Progress): boolean {
   const names = listSharedFiles(dir);
   if (progress.sharedFiles) return names.join() === progress.sharedFiles.join();
-  return names.length === 0 && !hasNews(noProgress, progress);
+  return names.length === 0 && !hasChanges(noProgress, progress);
 }
 
 /** Returns whether `after` has anything to share that `before` lacks. */
-export function hasNews(before: Progress, after: Progress): boolean {
-  return Object.keys(findNews(before, after)).length > 0;
+export function hasChanges(before: Progress, after: Progress): boolean {
+  return Object.keys(diffProgress(before, after)).length > 0;
 }
 
 /**
@@ -44,14 +44,14 @@ export function syncProgress(dir: string, progress: Progress): Progress {
   // Earlier versions didn't date a corrected answer, but it's later than the files that they'd seen.
   const seen = files.filter(({ name }) => progress.sharedFiles?.includes(name));
   const merged = mergeFiles(dateAnswers(mergeFiles(noProgress, seen), progress, 0), files);
-  if (!hasNews(mergeFiles(noProgress, files), merged)) return { ...merged, sharedFiles: names };
+  if (!hasChanges(mergeFiles(noProgress, files), merged)) return { ...merged, sharedFiles: names };
 
   const tracked = listTrackedFiles(folder) ?? names;
   const kept = files.filter(({ name }) => tracked.includes(name));
   const replaced = files.filter((file) => !kept.includes(file)).map(({ name }) => name);
-  const news = findNews(mergeFiles(noProgress, kept), merged);
+  const changes = diffProgress(mergeFiles(noProgress, kept), merged);
   const added = `${randomUUID()}.json`;
-  createFile(join(folder, added), serializeSharedProgress(news), statePath(dir, 'tmp'));
+  createFile(join(folder, added), serializeSharedProgress(changes), statePath(dir, 'tmp'));
   for (const name of replaced) rmSync(join(folder, name), { force: true });
   const sharedFiles = [...names.filter((name) => !replaced.includes(name)), added].sort();
   return { ...merged, sharedFiles };
