@@ -1,12 +1,17 @@
 import * as fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { answerCheckpoint } from '../outline/checkpoints.ts';
 import { chooseMilestone, markSkipped } from './decisions.ts';
 import { recordGrading, revealHint } from './exercise-progress.ts';
 import { dateAnswers } from './merge-answers.ts';
-import { dateChoices, mergeProgress } from './merge-progress.ts';
+import { dateChoices, diffProgress, mergeProgress } from './merge-progress.ts';
+import { parseProgress, serializeSharedProgress } from './progress-format.ts';
 import {
+  type Answer,
   answerQuestion,
+  type ExerciseProgress,
+  type GoalProgress,
+  type LessonProgress,
   markGoalReached,
   markLessonRead,
   noProgress,
@@ -80,4 +85,113 @@ it('keeps the earliest first answer and the latest last one', () => {
   const laptop = answer(answer(noProgress, 3, 10), 0, 30);
   const desktop = answer(answer(noProgress, 1, 20), 2, 25);
   expect(mergeProgress(desktop, laptop).lessons.a?.answers.q).toMatchObject({ first: 3, last: 0 });
+});
+
+describe('every field', () => {
+  // `Required` makes a new field a type error here, until it has a value on both computers.
+  const answer: Required<Answer> = { first: 1, last: 2, firstAt: 10, lastAt: 40, reviewedAt: 30 };
+  const lesson: Required<LessonProgress> = {
+    readAt: 10,
+    position: { block: 1, line: 1 },
+    answers: { q: answer },
+  };
+  const exercise: Required<ExerciseProgress> = {
+    status: 'passed',
+    points: 5,
+    maxPoints: 5,
+    passingSteps: ['put', 'get'],
+    bestPoints: 5,
+    attempts: 3,
+    attemptHash: 'h1',
+    steps: ['get', 'put'],
+    firstPassedAt: 10,
+    hints: { put: 2, get: 1 },
+    solutionSeen: true,
+    checkpoint: 'finished',
+    checkpointQuestions: ['a#q', 'a#r'],
+    brief: { block: 1, line: 1 },
+  };
+  const goal: Required<GoalProgress> = { reachedAt: 10, isPractice: true, hints: 2 };
+  const ahead: Required<Progress> = {
+    place: { screen: 'lesson', id: 'a' },
+    current: { kind: 'exercise', id: 'x' },
+    lessons: { a: lesson },
+    exercises: { x: exercise },
+    goals: { bakery: goal },
+    showsAll: false,
+    milestone: 'etcd',
+    skipped: { a: 40 },
+    seenEnd: 'core',
+    language: 'en',
+    changedAt: { current: 40, showsAll: 40, milestone: 40, seenEnd: 40, language: 40 },
+    visitedAt: 40,
+    sharedFiles: ['ahead.json'],
+  };
+  const position = { block: 2, line: 2 };
+  const ownStatus = {
+    status: 'failed',
+    points: 1,
+    maxPoints: 4,
+    passingSteps: ['get'],
+    brief: position,
+  } as const;
+  const behind: Required<Progress> = {
+    place: { screen: 'exercise', id: 'y' },
+    current: { kind: 'exercise', id: 'y' },
+    lessons: {
+      a: { readAt: 20, position, answers: { q: { first: 0, last: 0, firstAt: 20, lastAt: 20 } } },
+    },
+    exercises: {
+      x: {
+        ...ownStatus,
+        bestPoints: 1,
+        attempts: 2,
+        attemptHash: 'h2',
+        steps: ['get'],
+        firstPassedAt: 20,
+        hints: { put: 1 },
+        solutionSeen: false,
+        checkpoint: 'skipped',
+        checkpointQuestions: ['a#q'],
+      },
+    },
+    goals: { bakery: { reachedAt: 20, isPractice: true, hints: 1 } },
+    showsAll: true,
+    milestone: 'scheduler',
+    skipped: { a: 20 },
+    seenEnd: 'first',
+    language: 'zh-CN',
+    changedAt: { current: 20, showsAll: 20, milestone: 20, seenEnd: 20, language: 20 },
+    visitedAt: 20,
+    sharedFiles: ['behind.json'],
+  };
+
+  it.each([
+    ['directly', ahead],
+    [
+      'through a shared file',
+      parseProgress(serializeSharedProgress(diffProgress(noProgress, ahead)), ''),
+    ],
+  ])('reaches the other computer %s, unless it belongs to one computer', (_, theirs) => {
+    expect(mergeProgress(behind, theirs as Progress)).toEqual({
+      ...ahead,
+      place: noProgress.place,
+      lessons: { a: { ...lesson, position } },
+      exercises: { x: { ...exercise, ...ownStatus } },
+      goals: { bakery: { ...goal, hints: 1 } },
+      visitedAt: behind.visitedAt,
+      sharedFiles: behind.sharedFiles,
+    });
+  });
+
+  it('survives a merge with a computer that is behind', () => {
+    expect(mergeProgress(ahead, behind)).toEqual(ahead);
+  });
+
+  it('counts a goal as practice only if it was practice wherever it was reached', () => {
+    const reached = { ...noProgress, goals: { bakery: { reachedAt: 20, hints: 2 } } };
+    const merged = { reachedAt: 10, hints: 2 };
+    expect(mergeProgress(ahead, reached).goals?.bakery).toEqual(merged);
+    expect(mergeProgress(reached, ahead).goals?.bakery).toEqual(merged);
+  });
 });
