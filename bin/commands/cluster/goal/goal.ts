@@ -1,7 +1,9 @@
 import {
   clearGoals,
+  findCluster,
   type Goal,
   getThrowawayCluster,
+  openStageFiles,
   readGoals,
 } from '../../../../cluster/index.ts';
 import { hasStages } from '../../../../content/index.ts';
@@ -196,6 +198,12 @@ async function listGoals(
 async function leaveGoal(named: Goal | undefined, options: ClusterOptions): Promise<ExitCode> {
   const workspace = findWorkspaceRoot(options);
   const throwaway = await getThrowawayCluster(workspace);
+  const ownRecord = (await openStageFiles(workspace)).read('stage');
+  // A running cluster may have a goal's objects without a record, so it's always cleared.
+  if (!throwaway.goal && !ownRecord && !(await findCluster(workspace))) {
+    print(`${t("No goal is in progress, so there's nothing to leave.")}\n`);
+    return exitCode.success;
+  }
   const live = named && (await openGoal(named, options));
   const isThrowaway = Boolean(live?.read() ? live.host.throwaway : throwaway.goal);
   if (live?.read()) await withGoalErrors(live.send('leave'));
