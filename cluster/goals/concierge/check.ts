@@ -2,7 +2,6 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { t } from '../../../text/messages.ts';
 import type { StageRules } from '../engine/goal.ts';
-import type { GoalCluster } from '../engine/goal-cluster.ts';
 import { createStageObjects } from '../engine/goal-objects.ts';
 import { readGoalState, saveGoalState } from '../engine/goal-state.ts';
 import {
@@ -59,21 +58,19 @@ export const laterStages: readonly StageRules[] = [1, lastStage].map((stage) => 
 
 function createTrial(stage: number): NonNullable<StageRules['trial']> {
   return async (cluster, onProgress) => {
-    const { workspace, kubeconfig } = cluster.connection;
+    const { workspace, kubeconfig, signal } = cluster.connection;
     const dir = getProjectDir(workspace!);
     const state = await readGoalState<ConciergeState>(cluster, { results: [] });
     const fingerprint = getFingerprint(dir);
     const earlier = (fingerprint === state.fingerprint ? state.results : []).filter(({ id }) =>
       trials.some((each) => each.id === id && each.stage < stage),
     );
-    const { results, failure } = await withAbortSignal(cluster, (signal) =>
-      runTrials(orderTrials(stage, earlier, state.lastFailed), {
-        kubeconfig: kubeconfig!,
-        dir,
-        signal,
-        onProgress,
-      }),
-    );
+    const { results, failure } = await runTrials(orderTrials(stage, earlier, state.lastFailed), {
+      kubeconfig: kubeconfig!,
+      dir,
+      signal: signal!,
+      onProgress,
+    });
     const all = [...earlier, ...results];
     const lastFailed = failure?.id;
     await saveGoalState<ConciergeState>(cluster, { lastFailed, results: all, fingerprint });
@@ -89,17 +86,4 @@ function orderTrials(stage: number, passed: readonly TrialResult[], lastFailed?:
   );
   const rank = (each: Trial): number => (each.id === lastFailed ? 0 : each.stage === stage ? 1 : 2);
   return due.toSorted((a, b) => rank(a) - rank(b));
-}
-
-/** A trial learns that it was interrupted when its cluster's pauses reject. */
-async function withAbortSignal<T>(
-  { connection }: GoalCluster,
-  run: (signal: AbortSignal) => Promise<T>,
-): Promise<T> {
-  const controller = new AbortController();
-  const watch = async (): Promise<void> => {
-    while (!controller.signal.aborted) await connection.pause();
-  };
-  watch().catch((error) => controller.abort(error));
-  return run(controller.signal).finally(() => controller.abort());
 }

@@ -74,6 +74,8 @@ export interface GoalConnection {
   readonly workspace?: string;
   /** Waits for one polling interval. */
   readonly pause: () => Promise<void>;
+  /** Aborts when the work must stop. Only `makeAbortable` sets it, as it does for every trial. */
+  readonly signal?: AbortSignal;
   /** Returns whose files the cluster is running, and its recent activity. */
   readonly view?: () => Promise<Pick<ClusterView, 'parts' | 'happenings'>>;
   /** The path of the admin's kubeconfig. Only on a throwaway cluster. */

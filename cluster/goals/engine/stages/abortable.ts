@@ -3,7 +3,8 @@ import { GoalCluster } from '../goal-cluster.ts';
 
 /**
  * Returns a client whose requests and pauses reject as soon as the signal aborts, even if the
- * cluster never responds. `beforeEach` can stop them too, by throwing.
+ * cluster never responds. Its connection's `signal` also covers any signal that it already had.
+ * `beforeEach` can abort the signal just before a request or pause.
  */
 export function makeAbortable(
   { namespace, connection }: GoalCluster,
@@ -16,8 +17,8 @@ export function makeAbortable(
     <A extends unknown[], R>(send: (...args: A) => Promise<R>) =>
     (...args: A) =>
       new Promise<R>((resolve, reject) => {
-        signal.throwIfAborted();
         beforeEach();
+        signal.throwIfAborted();
         const onAbort = () => reject(signal.reason);
         signal.addEventListener('abort', onAbort);
         void send(...args)
@@ -27,6 +28,7 @@ export function makeAbortable(
   const { request, pause, accessContainer } = connection;
   return new GoalCluster(namespace, {
     ...connection,
+    signal: connection.signal ? AbortSignal.any([connection.signal, signal]) : signal,
     request: guard(request),
     pause: guard(pause),
     ...(accessContainer && { accessContainer: guard(accessContainer) }),

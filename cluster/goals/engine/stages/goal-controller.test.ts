@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { UsageError } from '../../../../platform/index.ts';
@@ -192,5 +193,42 @@ describe('a trial on a cluster that never responds', () => {
     await stages.interrupt();
     expect(store.read('stage')).toBeUndefined();
     expect(stopTrigger).not.toHaveBeenCalled();
+  });
+});
+
+describe('a trial that sends no requests gets a signal', () => {
+  const ready = { goal: 'mill', index: 0, state: 'open' } as const;
+
+  async function startTrial() {
+    const store = createMemoryStageStore();
+    store.write('stage', ready);
+    const started = Promise.withResolvers<AbortSignal>();
+    async function trial({ connection }: GoalCluster) {
+      started.resolve(connection.signal!);
+      await once(connection.signal!, 'abort');
+      return undefined;
+    }
+    const stages = openTestGoal(
+      { name: 'mill', objects: '' },
+      { check: async () => undefined, trial },
+      { stageStore: store } as GoalConnection,
+    );
+    await stages.proceed(ready);
+    return { store, stages, signal: await started.promise };
+  }
+
+  it('when the learner interrupts it', async () => {
+    const { stages, signal } = await startTrial();
+    expect(signal.aborted).toBe(false);
+    void stages.interrupt();
+    await expect.poll(() => signal.aborted).toBe(true);
+  });
+
+  it('when another command removes the goal', async () => {
+    const { store, stages, signal } = await startTrial();
+    store.clear();
+    await expect.poll(() => signal.aborted).toBe(true);
+    await stages.whenIdle();
+    expect(store.read('stage')).toBeUndefined();
   });
 });

@@ -1,6 +1,7 @@
 import { UsageError } from '../../../../platform/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { type Goal, type GoalRules, getStageRules } from '../goal.ts';
+import { pollsPerSecond } from '../goal-cluster.ts';
 import { isGoalSetUp } from '../load-rules.ts';
 import { NeedsReferences } from '../outage/learner-code.ts';
 import { suggestRestart } from '../suggest-restart.ts';
@@ -245,9 +246,17 @@ export class GoalController<Host extends GoalHost = GoalHost> {
     signal: AbortSignal,
   ): Promise<GoalEvent> {
     const { goal, rules, host } = this;
-    const cluster = makeAbortable(host.cluster, signal, () => {
-      if (!turn.lock?.isHeld()) throw new Error('the goal was removed');
-    });
+    const removal = new AbortController();
+    const checkLock = (): void => {
+      if (!turn.lock?.isHeld()) removal.abort(new Error('the goal was removed'));
+    };
+    // Another process can remove the goal while the work is waiting for something else.
+    using _ = setInterval(checkLock, 1000 / pollsPerSecond).unref();
+    const cluster = makeAbortable(
+      host.cluster,
+      AbortSignal.any([signal, removal.signal]),
+      checkLock,
+    );
     const report = (progress: string): void => {
       if (turn.lock?.isHeld()) host.store.write('stage', { ...record, progress });
       turn.onProgress?.(progress);
