@@ -84,6 +84,8 @@ function recordClass(kind, options) {
     'roster.csv',
     '--assignment',
     'week.json',
+    '--groups',
+    'teams',
     '--sandbox',
     'auto',
     ...options,
@@ -94,11 +96,9 @@ function recordClass(kind, options) {
   run('extend', 'ben', '1d');
   run('attempt', 'ben', '1');
   run('excuse', 'dan', '--reason', 'ill');
-  if (run('override', '--help').includes('--team')) {
-    run('override', 'eva', exercise, '8', '--reason', 'Teamwork', '--team');
-    run('comment', 'eva', 'Good teamwork', '--team');
-    run('extend', 'eva', '3d', '--team');
-  }
+  run('override', 'eva', exercise, '8', '--reason', 'Teamwork', '--team');
+  run('comment', 'eva', 'Good teamwork', '--team');
+  run('extend', 'eva', '3d', '--team');
   writeFileSync(join(dir, 'grades.json'), run('export', '--format', 'json'));
   for (const page of ['index.html', 'feedback'])
     rmSync(join(dir, 'week', page), { recursive: true });
