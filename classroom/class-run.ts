@@ -34,6 +34,7 @@ import {
 } from './setup/choose-assignment.ts';
 import { applyTimeZone } from './setup/download-times.ts';
 import { findDownload } from './setup/find-download.ts';
+import { addEncodingHints, listEncodingNotes } from './setup/input-encodings.ts';
 import {
   chooseRoster,
   describeInputFile,
@@ -83,6 +84,7 @@ export class ClassRun {
   #roster: RosterLearner[] | null = null;
   /** The unpacked files that repeat the roster. They're emptied once the input is accepted. */
   #rosterCopies: readonly string[] = [];
+  #encodingNotes: readonly string[] = [];
   #omittedCount = 0;
   #tempFolder: string | undefined;
   /** While it's true, downloads are unpacked in a temporary folder, because the run may be rejected. */
@@ -90,7 +92,7 @@ export class ClassRun {
   /** How the roster's teams differ from the week's saved ones. */
   #teamChanges: readonly string[] = [];
   #authorAnswers: readonly AuthorAnswer[] = [];
-  readonly #rosterFile: RosterInput | undefined;
+  #rosterFile: RosterInput | undefined;
   readonly #answers: Answers;
   readonly #savedSetup: ClassSetup | undefined;
 
@@ -254,10 +256,15 @@ export class ClassRun {
       const parsed = parseAssignmentFile(this.#assignmentFile, this.catalog);
       this.assignment = omitNewerExercises(parsed, this.#assignmentFile, this.previous);
       this.#omittedCount = parsed.exercises.length - this.assignment.exercises.length;
-      const file = this.#rosterFile;
-      if (!file) return;
+      if (!this.#rosterFile) return;
+      const { dir } = this.#submissions;
+      const file = await addEncodingHints(this.#rosterFile, dir, this.request, this.previous);
+      this.#rosterFile = file;
       this.#roster = file.trimmed
-        ? await readSavedRoster({ setup: this.#savedSetup!, rules: this.assignment }, this.#answers)
+        ? await readSavedRoster(
+            { ...this.previous!.inputs!, rules: this.assignment },
+            this.#answers,
+          )
         : await readRoster(file, this.assignment, this.#answers);
       this.#roster = await markRepeatedCells(this.#roster, {
         ...this.request,
@@ -275,6 +282,7 @@ export class ClassRun {
       await this.#findSubmissions();
       if (this.#submissions.download) await readAssignmentAndRoster();
     }
+    this.#encodingNotes = await listEncodingNotes(this.#rosterFile, this.#assignmentFile);
     const { download } = this.#submissions;
     const unpackRoot = this.#tempFolder ?? this.request.out;
     const folder = download && downloadFolder(unpackRoot, download.hash);
@@ -369,7 +377,11 @@ export class ClassRun {
       notes.push(
         "The roster's groups have changed. To go back, grade with `--answer roster=previous`.",
       );
-    return addNotes(findings, [...notes, ...checkRosterPath(this.#rosterFile, this.request.out)]);
+    return addNotes(findings, [
+      ...this.#encodingNotes,
+      ...notes,
+      ...checkRosterPath(this.#rosterFile, this.request.out),
+    ]);
   }
 
   get #previousRoster(): ClassSetup['previousRoster'] {

@@ -40,7 +40,7 @@ export type { Preview } from './reading/preview.ts';
 export type { RunRequest } from './setup/run-request.ts';
 export type { ClassProgress } from './store/job-queue.ts';
 export type { ClassStatus } from './store/postgres/class-status.ts';
-export { isXlsx } from './tables/encoding.ts';
+export { isXlsx } from './tables/file-format.ts';
 export { termFormats } from './term/formats.ts';
 export { parsePoints } from './term/parse-mark.ts';
 export type { TermRequest } from './term/summarize-term.ts';

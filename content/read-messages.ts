@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { parseContentJson } from '../exercises/index.ts';
-import { originalLanguage } from '../text/index.ts';
+import { decodeText, originalLanguage } from '../text/index.ts';
 import type { MessageCatalog } from '../text/messages.ts';
 
 const pluralForm = v.exactOptional(v.string());
@@ -40,8 +40,7 @@ export function readMessageFiles(
   return new Map(
     names.sort().map((name) => {
       const file = join(dir, name);
-      // Editors on Windows may add a byte order mark.
-      const json = readFileSync(file, 'utf8').replace(/^\uFEFF/, '');
+      const json = decodeText(readFileSync(file));
       return [file, parseContentJson(MessagesSchema, json, file)];
     }),
   );

@@ -3,6 +3,7 @@ export type { Finding } from './author/check.ts';
 export { scoreThresholds } from './author/score-thresholds.ts';
 export { checkSourceLinks } from './author/source-links.ts';
 export { toMissingPackageFault } from './broken-install.ts';
+export { builtFile } from './bundle/built-file.ts';
 export { learnerCompilerOptions } from './compiler-options.ts';
 export { courseRoot } from './course-root.ts';
 export { courseVersion, graderRevision } from './course-version.ts';

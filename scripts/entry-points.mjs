@@ -11,6 +11,7 @@ export const entryPoints = {
     'nftables-namespace': 'cluster/nftables/namespace/main.ts',
     'cluster-program': 'bin/cluster-program.ts',
     'lane-process': 'classroom/grading/grading-process-main.ts',
+    'code-pages': 'classroom/tables/code-pages.ts',
   },
   sandboxes: {
     box: 'grader/boundary/sandbox.ts',

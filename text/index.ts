@@ -2,7 +2,7 @@
 
 export { symbolsToAscii, toAscii } from './ascii.ts';
 export { closestId, listMatchingIds } from './closest-id.ts';
-export { decodeText } from './decode-text.ts';
+export { decodeText, readByteOrderMark } from './decode-text.ts';
 export {
   escapeControlChars,
   escapeControlCharsExceptColors,

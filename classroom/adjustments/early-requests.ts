@@ -6,6 +6,7 @@ import { basename, join } from 'node:path';
 import * as v from 'valibot';
 import { writeAtomically } from '../../platform/atomic-write.ts';
 import { quoteShellArg } from '../../platform/index.ts';
+import { decodeText } from '../../text/index.ts';
 import { formatLearnerName, formatLearners } from '../assignment/learner-name.ts';
 import type { DateRules } from '../assignment/parse-date-time.ts';
 import { parseExtension, validateExtension } from '../assignment/parse-extension.ts';
@@ -243,7 +244,8 @@ function getKey({ learner, extension, team = false }: Omit<EarlyRequest, 'undo'>
 
 function readRequests(out: string): StoredRequest[] {
   if (!hasEarlyRequests(out)) return [];
-  return parseValidatedJson(FileSchema, readFileSync(getPath(out), 'utf8'), getPath(out)).requests;
+  return parseValidatedJson(FileSchema, decodeText(readFileSync(getPath(out))), getPath(out))
+    .requests;
 }
 
 function getPath(out: string): string {

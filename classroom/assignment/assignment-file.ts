@@ -3,5 +3,5 @@ import { decodeFile } from '../tables/encoding.ts';
 
 /** Reads an assignment file in any encoding. Throws ClassInputError if it can't be read. */
 export function readAssignmentFile(path: string): { text: string; path: string } {
-  return { text: decodeFile(readInputBytes(path, 'assignment'), path), path };
+  return { text: decodeFile(readInputBytes(path, 'assignment'), path).text, path };
 }

@@ -12,7 +12,7 @@ export function copyForLearners(
   catalog: readonly Exercise[],
 ): string {
   parseAssignment(text, path, catalog);
-  const config = JSON.parse(text.replace(/^\uFEFF/, '')) as Record<string, unknown>;
+  const config = JSON.parse(text) as Record<string, unknown>;
   for (const field of teacherOnlyFields) delete config[field];
   return `${JSON.stringify(config, null, 2)}\n`;
 }

@@ -24,8 +24,7 @@ export function parseValidatedJson<S extends v.GenericSchema>(
   text: string,
   path: string,
 ): v.InferOutput<S> {
-  // Windows Notepad adds a byte-order mark, which isn't valid JSON.
-  const result = v.safeParse(schema, parseJson(text.replace(/^\uFEFF/, ''), path));
+  const result = v.safeParse(schema, parseJson(text, path));
   if (result.success) return result.output;
   // Report a misspelled field first, because it also causes a "missing field" issue.
   const issue = result.issues.find(isUnknownField) ?? result.issues[0];

@@ -162,10 +162,11 @@ for (const shape of Object.keys(downloadWriters) as DownloadPlatform[])
       nightlyUnless(shape === 'moodle'),
       async () => {
         const submissions = await listSubmissions(dir);
+        const hints = { listFileNames: () => submissions.flatMap(({ names }) => names) };
         const matchWithRoster = (bytes: Uint8Array) =>
           matchLearners(
             submissions,
-            parseRoster(decodeFile(bytes, 'roster.csv'), 'roster.csv'),
+            parseRoster(decodeFile(bytes, 'roster.csv', hints).text, 'roster.csv'),
           ).map((learner) => learner.submissions.map(({ names }) => names));
         const baseline = matchWithRoster(Buffer.from(formatRoster(',')));
         for (const [variant, bytes] of Object.entries(rosterVariants))

@@ -14,23 +14,53 @@ it.each<[string, Partial<UploadRecord>, boolean]>([
   ['it was regraded since', { files: [entry, helper], recordedScores: [] }, true],
   ['the student added the helper later', { files: [entry], recordedScores: [] }, false],
 ])('decides whether an upload is the known one if %s', async (_, stored, isKnown) => {
-  const key = getUploadKey({
-    evidence: {},
-    contents: createContents('', new Map([entry])),
-  } as LoadedAttempt);
   const contents = {
     ...createContents('', new Map([entry, helper])),
     imported: new Set([helper[0]]),
   };
+  expect(await isKnownUpload(contents, [entry], stored)).toBe(isKnown);
+});
+
+it.each([
+  ['b', true],
+  ['changed', false],
+])(
+  'recognizes an upload whose paths were decoded differently, with the hash "%s"',
+  async (hash, isKnown) => {
+    const files = [entry, ['Lösung/heap.ts', 'b'] as const];
+    const contents = createContents('', new Map([entry, ['L”sung/heap.ts', hash]]));
+    expect(await isKnownUpload(contents, files, { files })).toBe(isKnown);
+  },
+);
+
+/** `keyFiles` are the files that the stored upload's key was computed from. */
+async function isKnownUpload(
+  contents: LoadedAttempt['contents'],
+  keyFiles: UploadRecord['files'],
+  stored: Partial<UploadRecord>,
+): Promise<boolean> {
+  const key = getUploadKey({
+    evidence: {},
+    contents: createContents('', new Map(keyFiles)),
+  } as LoadedAttempt);
   const learner = {
     person: { id: 'ada', group: '' },
-    attempts: [{ contents, evidence: {} }],
+    attempts: [{ name: 'ada.zip', contents, evidence: {} }],
   } as unknown as LearnerSubmissions;
   const learners = [
     {
       version: 1 as const,
       id: 'ada',
-      uploads: [{ ...stored, id: 'first', key, name: 'ada.zip', evidence: {} } as UploadRecord],
+      uploads: [
+        {
+          ...stored,
+          id: 'first',
+          key,
+          name: 'ada.zip',
+          tree: 'gone',
+          evidence: {},
+        } as UploadRecord,
+      ],
     },
   ];
   const authors = [{ id: 'first', authors: ['ada'], senders: ['ada'] } as unknown as Authorship];
@@ -40,5 +70,5 @@ it.each<[string, Partial<UploadRecord>, boolean]>([
     { dueMs: null, exercises: [] },
     { history, catalog: [] },
   );
-  expect(merged!.attempts[0]!.key === key).toBe(isKnown);
-});
+  return merged!.attempts[0]!.key === key;
+}

@@ -163,7 +163,8 @@ function recognize(
     downloads,
   }: { dueMs: number | null; rosterMs: number | undefined; downloads: readonly number[] },
 ): LoadedAttempt {
-  const key = findOlderKey(attempt, earlier) ?? getUploadKey(attempt);
+  const key =
+    findOlderKey(attempt, earlier) ?? findRespelledKey(attempt, earlier) ?? getUploadKey(attempt);
   const known = findUpload(earlier, identifyUpload({ ...attempt, key }))?.evidence;
   const { downloadedMs } = attempt.evidence;
   const absentMs = downloads.findLast((ms) => ms < (downloadedMs ?? 0) - copyWindowMs);
@@ -209,6 +210,22 @@ function findOlderKey(
   const isSame = (one: UploadRecord): boolean =>
     !one.recordedScores || hashTree(new Map(one.files)) === hashTree(contents.files);
   return earlier.find((one) => one.key === key && isSame(one))?.key;
+}
+
+/** An upload also keeps its key if an older version read its paths in another code page. */
+function findRespelledKey(
+  { name, serial, evidence, contents }: LoadedAttempt,
+  earlier: readonly UploadRecord[],
+): string | undefined {
+  if (!contents.files.keys().some((path) => /\P{ASCII}/u.test(path))) return undefined;
+  const hashes = [...contents.files.values()].sort().join();
+  return earlier.findLast(
+    (one) =>
+      one.name === name &&
+      (one.serial ?? null) === (serial ?? null) &&
+      one.evidence.handInMs === evidence.handInMs &&
+      [...new Map(one.files).values()].sort().join() === hashes,
+  )?.key;
 }
 
 /** Merges two lists that are each oldest first. Without any clue, the current upload is newer. */

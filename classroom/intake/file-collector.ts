@@ -4,6 +4,7 @@ import { toolFolders } from '../../grader/index.ts';
 import { decodeText, escapeControlChars } from '../../text/index.ts';
 import { isAssignmentText } from '../assignment/assignment.ts';
 import { parseDateTime } from '../assignment/parse-date-time.ts';
+import { decodeIfText } from '../tables/encoding.ts';
 import { classifyPath, isInIgnoredFolder, toImportablePath } from './classify-path.ts';
 import type { CommitHistory } from './commit-history.ts';
 import { getFileKind } from './entry.ts';
@@ -13,7 +14,7 @@ import { IntakeProblem } from './intake-problem.ts';
 import { Inventory } from './inventory.ts';
 import { OverlookedFiles } from './overlooked-files.ts';
 import { parseRecordedScores } from './recorded-scores.ts';
-import { containsCode, decodeIfText, isIrrelevantPath } from './side-file.ts';
+import { containsCode, isIrrelevantPath } from './side-file.ts';
 import {
   findCreatedText,
   handInFileName,

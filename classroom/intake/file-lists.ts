@@ -1,7 +1,7 @@
 import { tryRead } from '../common/file-errors.ts';
+import { decodeIfText } from '../tables/encoding.ts';
 import type { SubmissionEntry } from './entry.ts';
 import { getBaseName } from './exercise-files/normalize-file-name.ts';
-import { decodeName } from './file-name.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { readSmallBytes } from './readers/read-small-file.ts';
 
@@ -34,8 +34,7 @@ function readRows({ name, path }: SubmissionEntry): string[][] {
     /\.[ct]sv$/i.test(name) &&
     tryRead('forbidden', () => readSmallBytes(path, intakeLimits.listBytes));
   if (!bytes) return [];
-  const text = decodeName(bytes)[0]!.name.replace(/^\uFEFF/, '');
-  const lines = text.normalize().split(/\r?\n/);
+  const lines = decodeIfText(bytes)?.split(/\r?\n/) ?? [];
   return lines.map((line) =>
     [...line.matchAll(cellPattern)].map(([match, quoted]) => (quoted ?? match).trim()),
   );

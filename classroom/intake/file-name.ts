@@ -1,8 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { codePages } from '../tables/code-pages.ts';
-import { decodeAs, listLikelyDecodings } from '../tables/likely-decodings.ts';
+import { loadCodePages } from '../tables/load-code-pages.ts';
 
 /** One way to decode a file name. */
 export interface DecodedName {
@@ -56,11 +55,8 @@ export function isInside(errorPath: string, dir: string): boolean {
  */
 export function decodeName(bytes: Buffer): DecodedName[] {
   if (isUtf8(bytes)) return [{ name: bytes.toString() }];
-  const pages = new Set([...listLikelyDecodings(bytes).map(({ page }) => page), ...codePages]);
-  return [...pages].flatMap((page) => {
-    const name = decodeAs(page, bytes);
-    return name === null || /[\x80-\x9f]/.test(name) ? [] : [{ name, encoding: page.name }];
-  });
+  const pages = loadCodePages().listCodePages(bytes);
+  return pages.map((page) => ({ name: page.decode(bytes), encoding: page.name }));
 }
 
 function escapeName(bytes: Buffer): string {

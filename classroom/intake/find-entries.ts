@@ -40,6 +40,8 @@ export interface NameClues {
   readonly findOwner: FindLearner;
   /** Returns whether the teacher has assigned or ignored an entry. */
   readonly isAnswered?: (entry: SubmissionEntry) => boolean;
+  /** Returns whether an earlier run knew an entry by this name. */
+  readonly isKnown?: (entry: SubmissionEntry) => boolean;
   /**
    * Returns whether a name only describes what was submitted, such as "Week 1" or "Submissions".
    */
@@ -267,11 +269,11 @@ function listLearners(
 
 function readEntryDirectory(
   dir: string,
-  { excludedPaths, findLearner }: SearchContext,
+  { excludedPaths, findLearner, isKnown }: SearchContext,
 ): EntryDirectory {
   checkSubmissionCount(dir, listDirNames(dir));
   return {
-    ...readSubmissionsDir(dir, excludedPaths, (entry) => findLearner(entry) !== undefined),
+    ...readSubmissionsDir(dir, excludedPaths, (entry) => findLearner(entry) !== undefined, isKnown),
     dir,
   };
 }

@@ -1,6 +1,4 @@
-import { decodeText } from '../../text/index.ts';
 import { isToolingFile } from './classify-path.ts';
-import { decodeName } from './file-name.ts';
 
 /**
  * A file in a download that isn't graded, but may have information about a submission: a receipt, a
@@ -56,13 +54,6 @@ export function isExpectedFile(path: string): boolean {
   return /(?:^|\/)(?:readme[^/]*|package\.json|timestamp\.txt)$|^index\.html$|_attempt_[\d-]+\.txt$/i.test(
     path,
   );
-}
-
-/** Decodes a file as text. Returns null if it's binary. */
-export function decodeIfText(bytes: Buffer): string | null {
-  const text = decodeText(bytes);
-  if (text.includes('\0')) return null;
-  return text.includes('\uFFFD') ? decodeName(bytes)[0]!.name : text.normalize();
 }
 
 /** Matches an export in a TypeScript or JavaScript module, but not a shell's `export PATH=`. */

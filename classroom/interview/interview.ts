@@ -141,7 +141,7 @@ async function findAnswerKeysDir({ store, out }: OpenedClass): Promise<string | 
   const saved = (await readWeekInputs(store.data, out))?.setup.assignment;
   if (!saved) return undefined;
   const { path, bytes } = readSavedCopy(saved);
-  return parseAnswerKeysDir(decodeFile(bytes, path), path);
+  return parseAnswerKeysDir(decodeFile(bytes, path).text, path);
 }
 
 /** Prefers the teacher's own questions. The course's still apply if only the suite is custom. */

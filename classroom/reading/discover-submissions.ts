@@ -43,6 +43,8 @@ export interface DiscoveryOptions extends AuthorOptions {
   readonly roster: readonly RosterLearner[] | null;
   /** The teacher's answers to earlier questions. */
   readonly answers?: Answers;
+  /** The uploads' names in earlier runs. A name that isn't UTF-8 must keep its spelling. */
+  readonly knownNames?: ReadonlySet<string>;
   /** Returns the authors on record. Those who aren't on the roster are only found among `learners`. */
   readonly readAuthorHistory?: (learners: readonly LearnerSubmissions[]) => AuthorHistory;
   /** Every exercise in the course, because students often submit their whole workspace. */
@@ -172,12 +174,14 @@ async function labelAllEntries(
     roster,
     catalog,
     answers,
+    knownNames,
   }: DiscoveryOptions & { answers: Answers },
   { title, clockZone: timeZone = null }: Assignment,
 ): Promise<{ labels: EntryLabel[]; skipped: string[]; ignored: string[] }> {
   const isAnswered = ({ name }: SubmissionEntry) =>
     isIgnored(name, answers) || findAssignee(name, roster, answers) !== undefined;
-  const clues = { ...createNameClues(roster, title, catalog), isAnswered };
+  const isKnown = (entry: SubmissionEntry) => knownNames?.has(entry.name) || isAnswered(entry);
+  const clues = { ...createNameClues(roster, title, catalog), isAnswered, isKnown };
   const { findLearner } = clues;
   const exercises = new Set(catalog.map(({ file }) => normalizeFileName(file)));
   const logins = new Set(roster?.map(({ id }) => id).filter((id) => /\p{L}/u.test(id)));

@@ -87,7 +87,13 @@ export async function readClass(
     change.setLearners(learners);
     return stored ? followAuthors(stored, change, options) : noAuthorHistory;
   };
-  const discovered = await discover({ ...options, roster, readAuthorHistory }, assignment);
+  const knownNames = new Set(
+    uploads.learners.flatMap((one) => one.uploads.flatMap(({ name }) => name.split('/'))),
+  );
+  const discovered = await discover(
+    { ...options, roster, knownNames, readAuthorHistory },
+    assignment,
+  );
   change.setLearners(discovered.learners);
   // Only now can the students who aren't on the roster be followed too.
   const history = reassignUploads(uploads, change);

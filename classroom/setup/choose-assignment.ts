@@ -26,8 +26,9 @@ export function chooseAssignment(
   catalog: readonly Exercise[],
 ): AssignmentFile | undefined {
   const setup = previous?.inputs?.setup;
+  const hints = { names: previous?.inputs?.names };
   const saved = setup?.assignment;
-  if (path) return { ...readInputFile(path, 'assignment', saved), isNamed: true };
+  if (path) return { ...readInputFile(path, 'assignment', saved), hints, isNamed: true };
   const adjacent = findAssignmentFile([submissions.dir, submissions.path], saved);
   const isNewWeek = (): boolean =>
     setup!.submissions !== submissions.path &&
@@ -35,8 +36,10 @@ export function chooseAssignment(
       previous!.rules,
       omitNewerExercises(parseAssignmentFile(adjacent, catalog), adjacent, previous),
     );
-  if (adjacent && (!saved?.isNamed || isNewWeek())) return { ...adjacent, isNamed: false };
-  return saved ? { ...readSavedFile(saved, 'assignment'), isNamed: saved.isNamed } : undefined;
+  if (adjacent && (!saved?.isNamed || isNewWeek())) return { ...adjacent, hints, isNamed: false };
+  return saved
+    ? { ...readSavedFile(saved, 'assignment'), hints, isNamed: saved.isNamed }
+    : undefined;
 }
 
 /** Without a file, the assignment is the whole course. Throws ClassInputError. */
@@ -46,5 +49,6 @@ export function parseAssignmentFile(
   graded?: PreviousRun['rules'],
 ): Assignment {
   if (!file) return createDefaultAssignment(catalog);
-  return parseAssignment(decodeFile(file.bytes, file.path), file.path, catalog, { graded });
+  const { text } = decodeFile(file.bytes, file.path, file.hints);
+  return parseAssignment(text, file.path, catalog, { graded });
 }

@@ -14,6 +14,8 @@ export interface WeekInputs {
   /** When the class was first graded, which is the same in every copy of it. */
   readonly createdMs: number;
   readonly groups?: GroupMeaning | undefined;
+  /** The names that were read from those files, which show what encoding they were read in. */
+  readonly names: readonly string[];
 }
 
 /** Returns whether two folders hold the same week, such as the teacher's and an assistant's. */
@@ -54,9 +56,12 @@ export interface GradeUse {
 export async function readWeekInputs(data: ClassData, out?: string): Promise<WeekInputs | null> {
   const setup = await data.facts.get('set-up');
   if (!setup) return null;
+  const rules = (await data.facts.get('rules'))!;
+  const students = (await data.learners()).flatMap(({ id, name, group }) => [id, name, group]);
   return {
     setup: relocateSetup(setup, out ?? setup.out),
-    rules: (await data.facts.get('rules'))!,
+    rules,
+    names: [rules.title, ...students, ...Object.keys(setup.answers)],
     createdMs: await data.raw.getCreatedMs(),
     groups: await data.facts.get('groups'),
   };

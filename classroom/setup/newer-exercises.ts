@@ -29,5 +29,5 @@ function wasWholeCourse({ inputs, rules }: PreviousRun): boolean {
 
 /** The file must be a valid assignment. */
 function listsExercises({ bytes, path }: InputFile): boolean {
-  return 'exercises' in JSON.parse(decodeFile(bytes, path).replace(/^\uFEFF/, ''));
+  return 'exercises' in JSON.parse(decodeFile(bytes, path).text);
 }

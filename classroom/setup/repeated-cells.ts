@@ -74,9 +74,9 @@ function isGradedEarlier({ setup, rules, createdMs }: WeekInputs, week: ThisWeek
 }
 
 /** Parses another week's roster by this week's rules, so that equal cells have equal values. */
-async function readCells({ setup }: WeekInputs, rules: Assignment): Promise<RosterLearner[]> {
-  if (!setup.roster) return [];
-  return readSavedRoster({ setup, rules }, undefined, []).catch((error: unknown) => {
+async function readCells(week: WeekInputs, rules: Assignment): Promise<RosterLearner[]> {
+  if (!week.setup.roster) return [];
+  return readSavedRoster({ ...week, rules }, undefined, []).catch((error: unknown) => {
     // This week's roster is valid, so it's not the same one.
     if (error instanceof ClassInputError) return [];
     throw error;

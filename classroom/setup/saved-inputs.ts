@@ -27,7 +27,8 @@ export async function readSavedInputs(
   const inputs = await readWeekInputs(data, out);
   if (!inputs) throw olderClassError(out);
   const { setup, rules } = inputs;
-  const file = setup.assignment ? readSavedCopy(setup.assignment) : undefined;
+  const hints = { names: inputs.names };
+  const file = setup.assignment ? { ...readSavedCopy(setup.assignment), hints } : undefined;
   const parsed = parseAssignmentFile(file, catalog, rules);
   // If the assignment is the whole course, the course may have grown.
   const exercises = parsed.exercises.filter(({ exercise }) =>

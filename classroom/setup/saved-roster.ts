@@ -6,7 +6,7 @@ import { hashBytes } from '../intake/hash-tree.ts';
 import type { WeekInputs } from './graded-inputs.ts';
 import { type InputFile, readSavedCopy, readSavedFile } from './input-files.ts';
 
-type Week = Pick<WeekInputs, 'setup'> & { readonly rules: RosterRules };
+type Week = Pick<WeekInputs, 'setup' | 'names'> & { readonly rules: RosterRules };
 
 /** Identifies a cell that the class's copy of the roster leaves out. */
 export function hashCell(id: string, column: string, text: string): string {
@@ -46,11 +46,11 @@ export function restoreCells<File extends Pick<InputFile, 'trimmed'>>(
 
 /** Parses a version of a week's roster as that week would. Throws ClassInputError. */
 export function parseForWeek(
-  { setup, rules }: Week,
+  { setup, rules, names }: Week,
   file: InputFile,
   answers: Answers = new Answers(setup.answers),
 ): Promise<RosterLearner[]> {
-  return readRoster({ ...file, sheet: setup.roster!.sheet }, rules, answers);
+  return readRoster({ ...file, sheet: setup.roster!.sheet, hints: { names } }, rules, answers);
 }
 
 /** Reads the teacher's file, if the class's copy leaves anything out. Throws ClassInputError. */

@@ -113,7 +113,12 @@ async function findAssignmentChanges(
   const file = saved ? readSavedFile(saved, 'assignment') : findAssignmentFile([submissions]);
   if (!file) return [];
   const parse = (bytes: Uint8Array, graded?: GradedInputs['rules']) =>
-    parseAssignment(decodeFile(bytes, file.path), file.path, catalog, { isLenient: true, graded });
+    parseAssignment(
+      decodeFile(bytes, file.path, { names: inputs.names }).text,
+      file.path,
+      catalog,
+      { isLenient: true, graded },
+    );
   const savedBytes = saved ? Buffer.from(saved.base64, 'base64') : Buffer.from('{}');
   const before = parse(savedBytes, inputs.rules);
   const now = savedBytes.equals(file.bytes) ? before : parse(file.bytes);

@@ -121,7 +121,7 @@ async function listDistinctFiles(
   return [...learners].map(([text, ids]) => ({ text, learners: ids }));
 }
 
-/** Strips the BOM and normalizes line endings, so that a file saved on Windows still matches. */
+/** Normalizes line endings, so that a file saved on Windows still matches. */
 function normalizeLineEndings(text: string): string {
-  return text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
+  return text.replace(/\r\n?/g, '\n');
 }

@@ -1,130 +1,77 @@
+// Built as dist/code-pages.js, and only loaded for bytes that aren't UTF-8, because the detector's
+// models and the code pages' tables take over a megabyte. Import it through `load-code-pages.ts`.
+import iconv from 'iconv-lite';
+import { chardet } from 'jschardet';
+
 /**
- * A legacy (pre-UTF-8) code page. `languages` lists the non-ASCII letters of each language that
- * uses it.
+ * The code pages that spreadsheets save: those of Windows, then those of Excel's "CSV (Macintosh)"
+ * and "CSV (MS-DOS)". Maps the libraries' name for each to the one that people know.
  */
+const codePages = {
+  cp1252: 'Windows-1252',
+  cp1250: 'Windows-1250',
+  cp1251: 'Windows-1251',
+  cp1253: 'Windows-1253',
+  cp1254: 'Windows-1254',
+  cp1255: 'Windows-1255',
+  cp1256: 'Windows-1256',
+  cp1257: 'Windows-1257',
+  gb18030: 'GBK',
+  big5hkscs: 'Big5',
+  cp932: 'Shift JIS',
+  cp949: 'EUC-KR',
+  'mac-roman': 'Macintosh',
+  cp850: 'MS-DOS (850)',
+  cp852: 'MS-DOS (852)',
+  cp857: 'MS-DOS (857)',
+  cp866: 'MS-DOS (866)',
+};
+type Label = keyof typeof codePages;
+const labels = Object.keys(codePages) as Label[];
+
+/** A character encoding from before Unicode. */
 export interface CodePage {
-  /** The name that users and spreadsheet applications know it by. */
   readonly name: string;
-  /** The WHATWG label for TextDecoder, or the characters for bytes 128 to 255. */
-  readonly decoder: { readonly label: string } | { readonly upperHalf: string };
-  readonly languages: readonly string[];
-  /** For double-byte code pages, matches the byte pairs of commonly used characters. */
-  readonly commonBytePairs?: RegExp;
+  decode(bytes: Uint8Array): string;
+  /** Returns null if the code page lacks one of the characters. */
+  encode(text: string): Uint8Array | null;
 }
 
-const western = [
-  'äöüß', // German
-  'àâæçéèêëîïôœùûüÿ', // French
-  'áéíñóúüªº', // Spanish
-  'àáâãçéêíóôõúü', // Portuguese
-  'àèéìíîòóùú', // Italian
-  'áéëïíóöúü', // Dutch
-  'àçèéíïòóúü', // Catalan
-  'åäöéü', // Swedish, Finnish
-  'æøåéöü', // Danish, Norwegian
-  'áðéíóúýþæö', // Icelandic
-];
+export function getCodePage(label: Label): CodePage {
+  const decode = (bytes: Uint8Array) => iconv.decode(bytes, label);
+  const encode = (text: string) => {
+    const bytes = iconv.encode(text, label);
+    return decode(bytes) === text ? bytes : null;
+  };
+  return { name: codePages[label], decode, encode };
+}
 
-const centralEuropean = [
-  'ąćęłńóśźż', // Polish
-  'áčďéěíňóřšťúůýž', // Czech
-  'áäčďéíĺľňóôŕšťúýž', // Slovak
-  'áéíóöőúüű', // Hungarian
-  'ćčđšž', // Croatian, Slovenian, Bosnian
-  'ăâîşţ', // Romanian
-  'äöüß', // German
-  'çëé', // Albanian, plus the common foreign letter é
-];
+/** Lists the code pages in which the bytes are valid, most likely first. There's always one. */
+export function listCodePages(bytes: Uint8Array): CodePage[] {
+  // A byte that a code page doesn't define becomes a control character or U+FFFD.
+  return [...new Set([...rankCodePages(keepNonAsciiPhrases(bytes)), ...labels])]
+    .map(getCodePage)
+    .filter(({ decode }) => !/[\x80-\x9f\ufffd]/.test(decode(bytes)));
+}
 
-const cyrillic = [
-  'абвгдежзийклмнопрстуфхцчшщъыьэюяё',
-  'абвгґдеєжзиіїйклмнопрстуфхцчшщьюяў',
-  'абвгдђежзијклљмнњопрстћуфхцчџшѓѕќ',
-];
+/** The detector takes a millisecond, and an archive may repeat one folder's name for 10,000 files. */
+let lastRanking = { sample: '', ranked: [] as Label[] };
 
-const turkish = ['âçğıîöşüûi̇', 'äöüß'];
+function rankCodePages(sample: string): Label[] {
+  if (sample === lastRanking.sample) return lastRanking.ranked;
+  const options = { includeEncodings: labels, compatNames: false, ignoreThreshold: true };
+  const detected = chardet.detectAll(Buffer.from(sample, 'latin1'), options);
+  const ranked = detected.flatMap(({ encoding }) => labels.filter((label) => label === encoding));
+  lastRanking = { sample, ranked };
+  return ranked;
+}
 
 /**
- * The Windows code pages, then those of Excel's "CSV (Macintosh)" and "CSV (MS-DOS)", then the East
- * Asian ones.
+ * Ids, addresses and English names would drown out the few words that tell the code pages apart.
+ * The second byte of an East Asian character can be any from 0x40.
  */
-export const codePages: readonly CodePage[] = [
-  { name: 'Windows-1252', decoder: { label: 'windows-1252' }, languages: western },
-  { name: 'Windows-1250', decoder: { label: 'windows-1250' }, languages: centralEuropean },
-  {
-    name: 'Windows-1251',
-    decoder: { label: 'windows-1251' },
-    languages: cyrillic,
-  },
-  {
-    name: 'Windows-1253',
-    decoder: { label: 'windows-1253' },
-    languages: ['αβγδεζηθικλμνξοπρστυφχψωςάέήίόύώϊϋΐΰ'],
-  },
-  { name: 'Windows-1254', decoder: { label: 'windows-1254' }, languages: turkish },
-  {
-    name: 'Windows-1255',
-    decoder: { label: 'windows-1255' },
-    languages: ['אבגדהוזחטיךכלםמןנסעףפץצקרשת'],
-  },
-  {
-    name: 'Windows-1256',
-    decoder: { label: 'windows-1256' },
-    languages: ['ءآأؤإئابةتثجحخدذرزسشصضطظعغفقكلمنهوىيپچژگکی'],
-  },
-  {
-    name: 'Windows-1257',
-    decoder: { label: 'windows-1257' },
-    languages: ['ąčęėįšųūž', 'āčēģīķļņšūž', 'äöõüšž'],
-  },
-  { name: 'Macintosh', decoder: { label: 'macintosh' }, languages: western },
-  {
-    name: 'MS-DOS (850)',
-    decoder: {
-      upperHalf:
-        'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0',
-    },
-    languages: western,
-  },
-  {
-    name: 'MS-DOS (852)',
-    decoder: {
-      upperHalf:
-        'ÇüéâäůćçłëŐőîŹÄĆÉĹĺôöĽľŚśÖÜŤťŁ×čáíóúĄąŽžĘę¬źČş«»░▒▓│┤ÁÂĚŞ╣║╗╝Żż┐└┴┬├─┼Ăă╚╔╩╦╠═╬¤đĐĎËďŇÍÎě┘┌█▄ŢŮ▀ÓßÔŃńňŠšŔÚŕŰýÝţ´\u00ad˝˛ˇ˘§÷¸°¨˙űŘř■\u00a0',
-    },
-    languages: centralEuropean,
-  },
-  {
-    name: 'MS-DOS (857)',
-    decoder: {
-      upperHalf:
-        'ÇüéâäàåçêëèïîıÄÅÉæÆôöòûùİÖÜø£ØŞşáíóúñÑĞğ¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ºªÊËÈ\ufffdÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµ\ufffd×ÚÛÙìÿ¯´\u00ad±\ufffd¾¶§÷¸°¨·¹³²■\u00a0',
-    },
-    languages: turkish,
-  },
-  { name: 'MS-DOS (866)', decoder: { label: 'ibm866' }, languages: cyrillic },
-  {
-    name: 'Shift JIS',
-    decoder: { label: 'shift_jis' },
-    languages: [],
-    commonBytePairs: /^(?:[\x81-\x83\x88-\x97][\x40-\xfc])+$/,
-  },
-  {
-    name: 'GBK',
-    decoder: { label: 'gb18030' },
-    languages: [],
-    commonBytePairs: /^(?:[\xa1\xa3\xb0-\xd7][\xa1-\xfe])+$/,
-  },
-  {
-    name: 'Big5',
-    decoder: { label: 'big5' },
-    languages: [],
-    commonBytePairs: /^(?:[\xa1-\xc6][\x40-\x7e\xa1-\xfe])+$/,
-  },
-  {
-    name: 'EUC-KR',
-    decoder: { label: 'euc-kr' },
-    languages: [],
-    commonBytePairs: /^(?:[\xa1\xb0-\xc8][\xa1-\xfe])+$/,
-  },
-];
+function keepNonAsciiPhrases(bytes: Uint8Array): string {
+  const text = Buffer.from(bytes).toString('latin1');
+  const phrases = text.match(/(?:[\x80-\xff][\x40-\x7e]?|[A-Za-z ])+/g) ?? [];
+  return phrases.filter((phrase) => /[\x80-\xff]/.test(phrase)).join('\n');
+}

@@ -1,130 +1,110 @@
 import { isUtf8 } from 'node:buffer';
+import { decodeText, escapeControlChars, readByteOrderMark } from '../../text/index.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import type { CodePage } from './code-pages.ts';
-import { type Decoding, decodeAs, listLikelyDecodings } from './likely-decodings.ts';
+import { chooseReading, type EncodingHints, listNonAsciiCells } from './encoding-hints.ts';
+import { rejectNonText } from './file-format.ts';
+import { loadCodePages } from './load-code-pages.ts';
 
 /** A text file's character encoding. */
-export interface Encoding {
+export interface Encoding extends Pick<CodePage, 'decode' | 'encode'> {
   /** The size of a code unit: 2 in UTF-16, otherwise 1. */
   readonly unitBytes: 1 | 2;
   /** The length of the byte-order mark, or 0 if there's none. */
   readonly bomBytes: number;
-  decode(bytes: Uint8Array): string;
-  /** Returns null if the encoding can't represent one of the characters. */
-  encode(text: string): Uint8Array | null;
+  /** For a code page, asks the teacher to check the guess. */
+  readonly note?: string;
 }
 
-const saveAsUtf8Hint =
-  'Open it in the program that created it and save it as "CSV UTF-8" (in Excel: Save As, File Format).';
+const saveAsUtf8Hint = 'save it as UTF-8 (in Excel: Save As, "CSV UTF-8")';
 
 /**
- * Detects a file's encoding from its BOM or its content. Throws ClassInputError if the file isn't
- * text or the encoding is ambiguous.
+ * Detects the encoding of a teacher's file from its byte-order mark or its content. Throws
+ * ClassInputError if the file isn't text, or is damaged UTF-8.
  */
-export function detectEncoding(bytes: Uint8Array, path: string): Encoding {
+export function detectEncoding(
+  bytes: Uint8Array,
+  path: string,
+  hints: EncodingHints = {},
+): Encoding {
   rejectNonText(bytes, path);
-  const [first, second, third] = bytes;
-  if (first === 0xef && second === 0xbb && third === 0xbf) {
-    if (!isUtf8(bytes)) throw undecodableError(bytes, path);
-    return utf8(3);
-  }
-  if (first === 0xff && second === 0xfe) return utf16('utf-16le', 2);
-  if (first === 0xfe && second === 0xff) return utf16('utf-16be', 2);
-  // Without a BOM, UTF-16 is recognizable by the zero in every other byte of ASCII text.
-  const head = bytes.subarray(0, 1000);
+  const mark = readByteOrderMark(bytes);
+  if (mark === 'utf-16le' || mark === 'utf-16be') return utf16(mark, 2);
+  // Without a mark, UTF-16 is recognizable by the zero in every other byte of ASCII text.
+  const head = bytes.subarray(0, mark ? 0 : 1000);
   const countZeros = (parity: number) =>
     head.filter((byte, index) => byte === 0 && index % 2 === parity).length;
   if (countZeros(1) > head.length / 5) return utf16('utf-16le', 0);
   if (countZeros(0) > head.length / 5) return utf16('utf-16be', 0);
-  return isUtf8(bytes) ? utf8(0) : detectCodePage(bytes, path);
+  const page = mark ? undefined : chooseCodePage(bytes, hints);
+  if (page) return { ...page, unitBytes: 1, bomBytes: 0, note: describeGuess(page, bytes, path) };
+  if (!isUtf8(bytes)) throw damagedUtf8Error(bytes, path);
+  return utf8(mark ? 3 : 0);
 }
 
 /**
  * Decodes a teacher's text file in any supported encoding. Throws ClassInputError like
  * `detectEncoding`.
  */
-export function decodeFile(bytes: Uint8Array, path: string): string {
-  const encoding = detectEncoding(bytes, path);
-  return encoding.decode(bytes.subarray(encoding.bomBytes));
+export function decodeFile(
+  bytes: Uint8Array,
+  path: string,
+  hints?: EncodingHints,
+): { text: string; encodingNote: string | undefined } {
+  const encoding = detectEncoding(bytes, path, hints);
+  return { text: encoding.decode(bytes.subarray(encoding.bomBytes)), encodingNote: encoding.note };
+}
+
+/** Decodes any file in a download, in its most likely encoding. Returns null if it's binary. */
+export function decodeIfText(bytes: Uint8Array): string | null {
+  const text = decodeText(bytes);
+  if (text.includes('\0')) return null;
+  if (readByteOrderMark(bytes) || isUtf8(bytes)) return text.normalize();
+  return loadCodePages().listCodePages(bytes)[0]!.decode(bytes);
+}
+
+/** Returns undefined for UTF-8, even if it's damaged. */
+function chooseCodePage(bytes: Uint8Array, hints: EncodingHints): CodePage | undefined {
+  const isValid = isUtf8(bytes);
+  if (isValid && !couldBeGbk(bytes)) return undefined;
+  const { getCodePage, listCodePages } = loadCodePages();
+  const pages = isValid ? [getCodePage('gb18030')] : listCodePages(bytes);
+  const readings = pages.map((page) => ({ text: page.decode(bytes), page }));
+  const asUtf8 = { text: decodeText(bytes), page: undefined };
+  const cells = listNonAsciiCells(asUtf8.text);
+  const isMostlyUtf8 = cells.filter((cell) => cell.includes('\ufffd')).length <= cells.length / 2;
+  return chooseReading(isValid || isMostlyUtf8 ? [asUtf8, ...readings] : readings, hints).page;
 }
 
 /**
- * File formats other than plain text, recognized by their first bytes and the names inside. The
- * first match wins.
+ * Checks that every non-ASCII word has the bytes of Chinese characters. Some names in GBK are also
+ * valid UTF-8: 谢伟 reads as `лΰ`.
  */
-const nonTextFormats = [
-  { kind: 'an OpenDocument file (.ods)', signature: /^PK.*vnd\.oasis\.opendocument/s },
-  { kind: 'an Apple Numbers file', signature: /^PK.*Index(?:\/Document\.iwa|\.zip)/s },
-  { kind: 'a binary workbook (.xlsb)', signature: /^PK.*xl\/workbook\.bin/s },
-  // The main part can have any name, so accept every Office package except documents and slides.
-  {
-    kind: 'a workbook (.xlsx)',
-    signature:
-      /^PK(?:.*xl\/workbook\.xml|(?!.*(?:word\/document|ppt\/presentation)).*_rels\/\.rels)/s,
-  },
-  { kind: 'a zip archive', signature: /^PK[^ -~]{2}/ },
-  { kind: 'an old workbook (.xls), or one with a password', signature: /^ÐÏ.à/ },
-  { kind: 'a PDF', signature: /^%PDF/ },
-  // Many school systems export these with an .xls extension.
-  {
-    kind: 'a web page or XML',
-    signature: /^(?:ï»¿)?\s*<(?:\?xml|!doctype|html|table|meta|head|style)/i,
-  },
-];
-
-/** Checks by content whether a file is an .xlsx workbook. */
-export function isXlsx(bytes: Uint8Array): boolean {
-  return detectFormat(bytes) === 'a workbook (.xlsx)';
-}
-
-function detectFormat(bytes: Uint8Array): string | undefined {
+function couldBeGbk(bytes: Uint8Array): boolean {
   const text = Buffer.from(bytes).toString('latin1');
-  return nonTextFormats.find(({ signature }) => signature.test(text))?.kind;
+  const words = text.match(/[A-Za-z]?[\x80-\xff]+[A-Za-z]?/g);
+  return words?.every((word) => /^(?:[\xb0-\xf7][\xa1-\xfe])+$/.test(word)) ?? false;
 }
 
-function rejectNonText(bytes: Uint8Array, path: string): void {
-  const kind = detectFormat(bytes);
-  if (kind === undefined) return;
-  throw new ClassInputError(
-    `${path} is ${kind}, which isn't supported here.`,
-    'Open it in your spreadsheet program, and save or export it as "CSV UTF-8". A roster can also be an .xlsx file without a password.',
-  );
+/** Quotes a cell that the likeliest other code page spells differently, so that a mistake shows. */
+function describeGuess(page: CodePage, bytes: Uint8Array, path: string): string {
+  const text = page.decode(bytes);
+  const others = loadCodePages().listCodePages(bytes);
+  const otherText = others.map(({ decode }) => decode(bytes)).find((other) => other !== text) ?? '';
+  const cells = listNonAsciiCells(text);
+  // The first cells may be headers.
+  const cell = cells.findLast((one) => !otherText.includes(one)) ?? cells[0]!;
+  const example = escapeControlChars(cell.trim());
+  return `${path} isn't UTF-8, so it was read as ${page.name}, which gives "${example}". If that's misspelled, ${saveAsUtf8Hint}.`;
 }
 
-function undecodableError(bytes: Uint8Array, path: string): ClassInputError {
+function damagedUtf8Error(bytes: Uint8Array, path: string): ClassInputError {
+  const lines = decodeText(bytes).split(/\r\n?|\n/);
+  const line = lines.findIndex((text) => text.includes('\ufffd')) + 1;
   return new ClassInputError(
-    `${path} has unreadable characters, starting on line ${findFirstInvalidLine(bytes)}: it isn't UTF-8, and no known code page fits its text.`,
-    saveAsUtf8Hint,
+    `${path} has unreadable characters, starting on line ${line}: only a part of it is UTF-8.`,
+    `Open it in the program that created it, correct that line, and ${saveAsUtf8Hint}.`,
   );
-}
-
-function detectCodePage(bytes: Uint8Array, path: string): Encoding {
-  const [best, next] = listLikelyDecodings(bytes);
-  if (!best) throw undecodableError(bytes, path);
-  if (next && next.score === best.score)
-    throw new ClassInputError(
-      `${path} isn't UTF-8, and its encoding is ambiguous: ${describeDifference(best, next)}.`,
-      saveAsUtf8Hint,
-    );
-  return codePageEncoding(best.page);
-}
-
-/**
- * Describes the first difference between two decodings: `line 2 has "Muñoz" (Windows-1252) or
- * "Muńoz" (Windows-1250)`.
- */
-function describeDifference(best: Decoding, next: Decoding): string {
-  const others = next.text.split(/\r?\n|\r/);
-  const lines = best.text.split(/\r?\n|\r/);
-  const index = lines.findIndex((line, at) => line !== others[at]);
-  const [words, otherWords] = [lines[index]!, others[index]!].map((line) => line.split(/[,;\t"]/));
-  const at = words!.findIndex((word, position) => word !== otherWords![position]);
-  return `line ${index + 1} has "${words![at]}" (${best.page.name}) or "${otherWords![at]}" (${next.page.name})`;
-}
-
-function findFirstInvalidLine(bytes: Uint8Array): number {
-  const lines = Buffer.from(bytes).toString('latin1').split('\n');
-  return lines.findIndex((line) => !isUtf8(Buffer.from(line, 'latin1'))) + 1;
 }
 
 function utf8(bomBytes: number): Encoding {
@@ -144,15 +124,4 @@ function utf16(label: 'utf-16le' | 'utf-16be', bomBytes: number): Encoding {
     return label === 'utf-16le' ? bytes : bytes.swap16();
   };
   return { unitBytes: 2, bomBytes, decode: (bytes) => decoder.decode(bytes), encode };
-}
-
-function codePageEncoding(page: CodePage): Encoding {
-  const decode = (bytes: Uint8Array) => decodeAs(page, bytes) ?? '';
-  const byteByChar = new Map<string, number>();
-  for (let byte = 0; byte < 256; byte += 1) byteByChar.set(decode(Uint8Array.of(byte)), byte);
-  const encode = (text: string) => {
-    const bytes = [...text].map((char) => byteByChar.get(char));
-    return bytes.includes(undefined) ? null : Uint8Array.from(bytes as number[]);
-  };
-  return { unitBytes: 1, bomBytes: 0, decode, encode };
 }

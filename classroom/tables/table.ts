@@ -1,12 +1,11 @@
 import { ClassInputError } from '../common/class-input-error.ts';
 import { countColumnNames } from './column-kinds.ts';
 import { detectEncoding, type Encoding } from './encoding.ts';
+import { type EncodingHints, maxHeaderSearchRows } from './encoding-hints.ts';
 import { type CellSpan, type ScannedRow, type ScanResult, scanCells } from './scan-cells.ts';
 import { maxCells } from './workbook-parts.ts';
 
 const separators = [',', ';', '\t', '|'];
-/** How many rows to search for the header, which may follow a title and some notes. */
-const maxHeaderSearchRows = 20;
 /** Five for each student in the largest download. */
 const maxRows = 100_000;
 
@@ -50,8 +49,9 @@ export function readTable(
   bytes: Uint8Array,
   path: string,
   countKnown: CountKnownColumns = countColumnNames,
+  hints?: EncodingHints,
 ): Table {
-  const encoding = detectEncoding(bytes, path);
+  const encoding = detectEncoding(bytes, path, hints);
   const { unitBytes, bomBytes } = encoding;
   const content = bytes.subarray(bomBytes);
   // Separators, quotes and line breaks are the same single bytes in every encoding except UTF-16,

@@ -1,3 +1,4 @@
+import iconv from 'iconv-lite';
 import { describe, expect, it } from 'vitest';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { countColumnNames, getColumnKind } from './column-kinds.ts';
@@ -21,14 +22,15 @@ describe('decodeFile', () => {
     ['UTF-16', Buffer.from('\ufeffid\nMüller', 'utf16le')],
     ['big-endian UTF-16', utf16be('\ufeffid\nMüller')],
     ['UTF-16 without a byte-order mark', Buffer.from('id\nMüller', 'utf16le')],
+    ['big-endian UTF-16 without a byte-order mark', utf16be('id\nMüller')],
     ['Windows-1252', encodeWith('id\nMüller', 'fc')],
     ['MS-DOS', encodeWith('id\nMüller', '81')],
   ])('decodes %s', (_, bytes) => {
-    expect(decodeFile(bytes, 'r.csv')).toBe('id\nMüller');
+    expect(decodeFile(bytes, 'r.csv').text).toBe('id\nMüller');
   });
 
   it.each([
-    ['Łukasz, Żółć', 'a3aff3b3e6'],
+    ['Łukasz Żak, Paweł Wójcik', 'a3afb3f3'],
     ['Иван, Пётр', 'c8e2e0edcfb8f2f0'],
     ['Şahin, Öztürk, Yılmaz', 'ded6fcfd'],
     ['Şahin Doğan, Ayşe Yılmaz', '9ea79f8d'],
@@ -41,15 +43,13 @@ describe('decodeFile', () => {
     ['Ann “Annie” Lee', '9394'],
     ['Week 1 – Ann’s list', '9692'],
   ])('infers the code page from the words in %s', (text, hex) => {
-    expect(decodeFile(encodeWith(text, hex), 'r.csv')).toBe(text);
+    expect(decodeFile(encodeWith(text, hex), 'r.csv').text).toBe(text);
   });
 
-  it('rejects a file that has two plausible decodings', () => {
-    const bytes = encodeWith('id,name\n1,Muñoz\n', 'f1');
-    expect(() => decodeFile(bytes, 'r.csv')).toThrow(ClassInputError);
-    expect(() => decodeFile(bytes, 'r.csv')).toThrow(
-      /line 2 has "Muñoz" \(Windows-1252\) or "Muńoz" \(Windows-1250\)/,
-    );
+  it('reads a file whose only accent is in Muñoz, and says how', () => {
+    const { text, encodingNote } = decodeFile(encodeWith('id,name\n1,Muñoz\n', 'f1'), 'r.csv');
+    expect(text).toBe('id,name\n1,Muñoz\n');
+    expect(encodingNote).toMatch(/read as Windows-1252, which gives "Muñoz".*"CSV UTF-8"/);
   });
 
   it.each([
@@ -60,8 +60,32 @@ describe('decodeFile', () => {
     ['Luís', '92'],
     ['Muñoz', '96'],
     ['Nicolà', '85'],
-  ])('rejects a file in which a letter could also be punctuation: %s', (text, hex) => {
-    expect(() => decodeFile(encodeWith(text, hex), 'r.csv')).toThrow(/encoding is ambiguous/);
+  ])('reads %s as the class knows it, although a letter could be punctuation', (text, hex) => {
+    expect(decodeFile(encodeWith(text, hex), 'r.csv', { names: [text] }).text).toBe(text);
+  });
+
+  it("prefers the file names to an earlier run's misreading", () => {
+    const hints = { listFileNames: () => ['Søren.zip'], names: ['Sřren'] };
+    expect(decodeFile(encodeWith('Søren', 'f8'), 'r.csv', hints).text).toBe('Søren');
+  });
+
+  it("doesn't read a name as a classmate's to fit that classmate's file", () => {
+    const text = 'id,name\n1,Léa Martin\n2,Lua Martin';
+    const hints = { listFileNames: () => ['Lua Martin.zip'] };
+    expect(decodeFile(iconv.encode(text, 'cp1252'), 'r.csv', hints).text).toBe(text);
+  });
+
+  it("doesn't take a part of someone else's file name for a hint", () => {
+    // In Windows-1250, Åke is Ĺke.
+    const text = 'id,name\n1,Åke Lindström\n2,Märta Sjögren\n3,Björn Håkansson';
+    const hints = { listFileNames: () => ['Ann Walker.zip'] };
+    expect(decodeFile(iconv.encode(text, 'cp1252'), 'r.csv', hints).text).toBe(text);
+  });
+
+  it("doesn't take a misread name for a header", () => {
+    // In MS-DOS (852), the letters of the last name are I and D.
+    const text = 'id,name\n1,김민준\n2,이서연\n3,주소이';
+    expect(decodeFile(iconv.encode(text, 'cp949'), 'r.csv').text).toBe(text);
   });
 
   it.each([

@@ -3,7 +3,9 @@
 import { readComments } from './cell-comments.ts';
 import { formatAddress, parseRange } from './cell-references.ts';
 import { type CellValue, createCellReader } from './cell-values.ts';
-import { decodeFile, isXlsx } from './encoding.ts';
+import { decodeFile } from './encoding.ts';
+import type { EncodingHints } from './encoding-hints.ts';
+import { isXlsx } from './file-format.ts';
 import { quoteCsvCell } from './format-csv.ts';
 import type { StoredCell } from './sheet-cells.ts';
 import { attribute, listElements, type Position, parseCellAddress } from './sheet-xml.ts';
@@ -16,6 +18,8 @@ export interface Sheet {
   readonly name: string;
   readonly path: string;
   readonly text: string;
+  /** Set if the file's encoding had to be guessed. */
+  readonly encodingNote?: string | undefined;
   /** Whether the sheet's tab is hidden. */
   readonly isHidden?: boolean;
   /** In reading order. A text file has none. */
@@ -50,8 +54,12 @@ const maxCharacters = 32_000_000;
  * Reads each sheet of an .xlsx file as CSV text, one line per row. A text file is a single sheet.
  * Throws ClassInputError.
  */
-export async function readSheets(bytes: Uint8Array, path: string): Promise<Sheet[]> {
-  if (!isXlsx(bytes)) return [{ name: '', path, text: decodeFile(bytes, path) }];
+export async function readSheets(
+  bytes: Uint8Array,
+  path: string,
+  hints?: EncodingHints,
+): Promise<Sheet[]> {
+  if (!isXlsx(bytes)) return [{ name: '', path, ...decodeFile(bytes, path, hints) }];
   const workbook = await unpackWorkbook(bytes, path);
   return toSheets(workbook, readWorksheets(workbook));
 }

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
+import { decodeText } from '../../text/index.ts';
 import { unlessMissing } from './disk-errors.ts';
 
 /** Lists the paths in a directory, or none if it can't be read. */
@@ -20,7 +21,7 @@ export function readIfExists(path: string): string | null {
 /** Reads a text file. Returns null if it can't be read. */
 export function tryRead(path: string): string | null {
   try {
-    return readFileSync(path, 'utf8');
+    return decodeText(readFileSync(path));
   } catch {
     return null;
   }

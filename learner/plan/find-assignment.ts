@@ -73,8 +73,8 @@ function looksLikeAssignment(path: string): boolean {
   const name = basename(path);
   if (!/^[^.].*\.json(\.txt)?$/i.test(name)) return false;
   if (/^(assignment|week-\d+)\.json/i.test(getOriginalName(name))) return true;
-  // Dropping zero bytes handles UTF-16. The second pattern rules out the course's own JSON output.
-  const text = tryRead(path)?.replaceAll('\0', '') ?? '';
+  // The second pattern rules out the course's own JSON output.
+  const text = tryRead(path) ?? '';
   return /"(exercises|due)"\s*:/.test(text) && !/"(format|components)"\s*:/.test(text);
 }
 

@@ -6,7 +6,7 @@ import { renderFeedbackPage } from '../../pages/feedback-page.ts';
 import { readTable } from '../../tables/table.ts';
 import { matchLearners } from '../lms-table/match-learners.ts';
 import { uploadOrderAdvice } from '../lms-table/moodle-rules.ts';
-import type { TableFile } from '../lms-table/table-file.ts';
+import { type TableFile, toEncodingHints } from '../lms-table/table-file.ts';
 import {
   type Delivery,
   type DeliveryPlan,
@@ -81,7 +81,7 @@ function mailboxesOverlap(a: Mailbox, b: Mailbox): boolean {
  * cells like `Participant 4711` count.
  */
 function readWorksheet(rows: readonly GradebookRow[], file: TableFile): Mailbox[] {
-  const table = readTable(file.bytes, file.path);
+  const table = readTable(file.bytes, file.path, undefined, toEncodingHints(rows));
   const numbers = table.rows.map(({ cells }) => cells.map(parseParticipantNumber).find(Boolean));
   if (!numbers.some(Boolean))
     throw new ClassInputError(

@@ -21,7 +21,7 @@ import { createExportResult, type ExportResult } from '../export-result.ts';
 import { getOutcome, listUngraded } from '../outcome.ts';
 import { type GradeProblem, type Obstacle, scaleOutcome, withProblems } from './grade-problems.ts';
 import { matchLearners } from './match-learners.ts';
-import type { TableFile } from './table-file.ts';
+import { type TableFile, toEncodingHints } from './table-file.ts';
 
 /**
  * The column that receives the scores. `maxPoints` is its value in Canvas, or null for a new
@@ -50,7 +50,7 @@ const obstacles = {
  * Upstream: lib/gradebook_importer.rb.
  */
 export function fillCanvas(gradebook: Gradebook, file: TableFile): ExportResult {
-  const table = readTable(file.bytes, file.path);
+  const table = readTable(file.bytes, file.path, undefined, toEncodingHints(gradebook.rows));
   requireCanvasGradebook(table);
   const { learners, unmatched, remarks } = matchLearners(
     gradebook.rows,

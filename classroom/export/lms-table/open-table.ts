@@ -1,7 +1,8 @@
 import { ClassInputError } from '../../common/class-input-error.ts';
 import { changeCells } from '../../tables/change-cells.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
-import { isXlsx } from '../../tables/encoding.ts';
+import type { EncodingHints } from '../../tables/encoding-hints.ts';
+import { isXlsx } from '../../tables/file-format.ts';
 import { formatTableNumber, hasDecimalCommas } from '../../tables/numbers.ts';
 import { type CellInfo, SheetEditor } from '../../tables/sheet-editor.ts';
 import { readTable, type Table } from '../../tables/table.ts';
@@ -29,6 +30,7 @@ export interface EditableTable {
 export async function openTable(
   file: Omit<TableFile, 'getNames'>,
   name: string | undefined,
+  hints: EncodingHints,
   sheetFix = 'Choose one with --sheet',
 ): Promise<EditableTable> {
   const { bytes, path } = file;
@@ -41,7 +43,7 @@ export async function openTable(
     return countColumnNames(cells) + (hasColumn ? 1 + filled / 100_000 : 0);
   };
   if (!isXlsx(bytes)) {
-    if (file.sheet === undefined) return openText(readTable(bytes, path, scoreHeaderRow));
+    if (file.sheet === undefined) return openText(readTable(bytes, path, scoreHeaderRow, hints));
     throw new ClassInputError(`${path} is a text file, so it has no sheets.`, 'Remove --sheet.');
   }
   const read = (sheet: Sheet) => readTable(Buffer.from(sheet.text), sheet.path, scoreHeaderRow);

@@ -44,7 +44,7 @@ export function labelBlackboard(
 function readReceipt(path: string): { name?: string; login?: string; zone?: string } {
   // A forbidden receipt is reported when it's read as one of the attempt's notes.
   const text = tryRead('forbidden', () => readSmallFile(path))?.slice(0, 2000) ?? '';
-  const [, name, login] = /^\uFEFF?Name:\s*(.*?)\s*\(([^()]+)\)\s*$/m.exec(text) ?? [];
+  const [, name, login] = /^Name:\s*(.*?)\s*\(([^()]+)\)\s*$/m.exec(text) ?? [];
   const [, zone] =
     /^[^:\n]+:.*\d[:.h]\d\d.*\s(?![AP]M\b)([A-Z]{2,5}(?:[+-]\d\d:?\d\d)?)\s*$/m.exec(text) ?? [];
   return { name, login, zone };

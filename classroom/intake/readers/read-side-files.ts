@@ -2,12 +2,13 @@ import { lstatSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { ClassInputError } from '../../common/class-input-error.ts';
 import { isForbidden, tolerate } from '../../common/file-errors.ts';
+import { decodeIfText } from '../../tables/encoding.ts';
 import { readSheets, type Sheet } from '../../tables/workbook.ts';
 import { draftsFolderPattern, getEntryKind, isOutputDir } from '../entry.ts';
 import { encodePath, readDirectory } from '../file-name.ts';
 import { toForbiddenFile } from '../forbidden-file.ts';
 import { intakeLimits } from '../intake-limits.ts';
-import { decodeIfText, isDocumentName, isIrrelevantPath, type SideFile } from '../side-file.ts';
+import { isDocumentName, isIrrelevantPath, type SideFile } from '../side-file.ts';
 
 const workbookName = /\.xls[xm]$/i;
 

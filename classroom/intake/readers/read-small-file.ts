@@ -1,4 +1,5 @@
 import { lstatSync, readFileSync } from 'node:fs';
+import { decodeText } from '../../../text/index.ts';
 import { tryRead } from '../../common/file-errors.ts';
 import { encodePath } from '../file-name.ts';
 
@@ -15,7 +16,8 @@ export function readSmallBytes(path: string, maxBytes: number): Buffer | null {
   });
 }
 
-/** Like `readSmallBytes`, for UTF-8 text. */
+/** Like `readSmallBytes`, for Unicode text. */
 export function readSmallFile(path: string): string | null {
-  return readSmallBytes(path, maxTextBytes)?.toString() ?? null;
+  const bytes = readSmallBytes(path, maxTextBytes);
+  return bytes && decodeText(bytes);
 }

@@ -89,7 +89,7 @@ async function transform(
 ): Promise<MappedCode> {
   rejectExportAssignment(text);
   // A shebang is only valid at the very start of a script, and this code ends up in a function.
-  const source = text.replace(/^(\uFEFF?)#!/, '$1//');
+  const source = text.replace(/^#!/, '//');
   try {
     return await stripTypes(source, {
       loader: 'ts',
