@@ -26,6 +26,7 @@ const releases = [
   '0.10.0',
   '0.11.0',
   '0.12.0',
+  '0.13.0',
 ];
 const regrade = 'grade in --roster roster.csv --assignment week.json --sandbox auto --out week';
 

@@ -1,6 +1,6 @@
 // Each release played `mall` up to its second stage, and then its throwaway cluster was stopped.
 // 0.12.0 also did that with `tea-room`, on the learner's own cluster, and left `campsite` after
-// creating the ConfigMap `my-note`.
+// creating the ConfigMap `my-note`. 0.13.0 passed the first stage of the final project instead.
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { course } from '../../../bin/testing/course-process.ts';
@@ -62,4 +62,10 @@ it("continues 0.12.0's checkpoint with one stage, which had no record", async ()
   const { cluster } = await restoreGoal('0.12.0/campsite');
   expect(cluster('goal', 'campsite', '--no-wait').out).toContain('Continuing');
   expect(cluster('get', 'configmaps', '-n', 'campsite').out).toContain('my-note');
+});
+
+it("continues 0.13.0's final project in the same stage", async () => {
+  const { cluster } = await restoreGoal('0.13.0/concierge');
+  expect(cluster('goal').out).toMatch(/▸ concierge.*\n +in progress, at stage 2 of 3/);
+  expect(cluster('goal', 'concierge', '--no-wait').out).toMatch(/Continuing.*Stage 2 of 3/s);
 });

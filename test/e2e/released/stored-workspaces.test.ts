@@ -1,11 +1,13 @@
 // With each release, a learner opened one hint, solved an exercise, ran `hand-in` if there was one,
 // and then reset the file. With ba41c135, they also finished one checkpoint and skipped another.
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { hash } from 'node:crypto';
+import { readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
 import { writeFiles } from '../../../classroom/testing/write-archives.ts';
+import { readConsent } from '../../../cluster/daemon/consent/stored-consent.ts';
 import { courseRoot, courseVersion } from '../../../grader/index.ts';
 import {
   findWorkspace,
@@ -48,7 +50,7 @@ function restoreWorkspace(release: string) {
   };
 }
 
-const versions = ['0.9.0', '0.10.0', '0.11.0', '0.12.0'];
+const versions = ['0.9.0', '0.10.0', '0.11.0', '0.12.0', '0.13.0'];
 
 describe.each(['ee9ba68', 'e1bf4cbc', '0d69a0a9', 'bee4f7cd', 'ba41c135', ...versions])(
   'from %s,',
@@ -153,6 +155,27 @@ it('keeps a learner of 0.12.0 in the milestone for which they left the core path
     format: 'course/progress/v1',
     milestone: 'scheduler/scheduling-cycle',
   });
+});
+
+// The learner chose "Write an operator" on the map, and skipped its first lesson.
+it("keeps a 0.13.0 learner's milestone and skipped lesson", async () => {
+  const workspace = restoreWorkspace('0.13.0');
+  stored.copy('progress/0.13.0.json', join(workspace.open().dir, '.course/progress.json'));
+  const { nextStep } = JSON.parse((await workspace.run('list', '--json')).out);
+  expect(nextStep).toEqual({ kind: 'lesson', id: 'controllers/garbage-collection' });
+});
+
+// The learner ran `cluster up --allow-unisolated`. The answer is named after the workspace's path.
+it("remembers a 0.13.0 learner's consent to unisolated Pods", () => {
+  const { dir } = restoreWorkspace('0.13.0').open();
+  const name = `${hash('sha256', realpathSync(dir))}.json`;
+  expect(readConsent(dir)).toBeUndefined();
+  stored.copy('consent/0.13.0/consent-id.json', join(dir, '.course/consent-id.json'));
+  stored.copy(
+    'consent/0.13.0/answer.json',
+    join(process.env.XDG_DATA_HOME!, 'course/consent', name),
+  );
+  expect(readConsent(dir)).toBe(true);
 });
 
 it('loads the progress in the browser backup of 0d69a0a9', async () => {

@@ -112,6 +112,21 @@ describeInBrowsers((context) => {
     },
   );
 
+  it('applies the choice and the skip that pages of 0.13.0 queued', async () => {
+    const visitor = await context.visit('queued', 'search/');
+    await visitor.waitFor('Search');
+    const prefix = `course ${new URL(context.host.urlOf('queued')).pathname} note`;
+    const queue = {
+      [`${prefix} 1799429462362 0.1`]:
+        '{"at":1799429462362,"milestone":"controllers/leader-election"}',
+      [`${prefix} 1799429489859 0.2`]:
+        '{"at":1799429489859,"skips":["lesson controllers/overview"]}',
+    };
+    await visitor.tab.evaluate(`void Object.assign(localStorage, ${JSON.stringify(queue)})`);
+    await goTo(visitor, 'queued', '');
+    await visitor.expectText('#start-note').toBe('Garbage collection and cascading deletion');
+  });
+
   it('keeps the next step of someone who skipped ahead in 0.12.0', async () => {
     const visitor = await visitWith('released', '', {
       current: { kind: 'lesson', id: 'controllers/replicasets' },
