@@ -109,13 +109,20 @@ export function getFullPath(outline: Outline): OutlineItem[] {
   ];
 }
 
+/** Finding the next step asks for the core path a dozen times, and an outline never changes. */
+const corePaths = new WeakMap<Outline, readonly OutlineItem[]>();
+
 /** Returns the items marked ★, in the order of their milestones. */
-export function getCorePath(outline: Outline): OutlineItem[] {
+export function getCorePath(outline: Outline): readonly OutlineItem[] {
+  const known = corePaths.get(outline);
+  if (known) return known;
   const ordered = new Set([
     ...outline.milestones.flatMap(({ items }) => items),
     ...itemsOf(outline),
   ]);
-  return [...ordered].filter(({ heart }) => heart);
+  const path = [...ordered].filter(({ heart }) => heart);
+  corePaths.set(outline, path);
+  return path;
 }
 
 /** Returns what to read before the final project. */
