@@ -15,9 +15,16 @@ const { id, file, answerKey } = readCatalog(courseRoot).find(
 const solution = readFileSync(join(answerKey, 'reference.ts'), 'utf8');
 const hugeBytes = 250_000_000;
 
-/** Prints the process's peak memory, in KiB, as it exits. */
-const probe = `import { isMainThread } from 'node:worker_threads';
-if (isMainThread) process.on('exit', () => console.error('peak', process.resourceUsage().maxRSS));`;
+/**
+ * Prints the process's peak memory, in KiB, as it exits. On Linux, `maxRSS` starts at the size of
+ * the parent, which depends on the tests that ran there before.
+ */
+const probe = `import { readFileSync } from 'node:fs';
+import { isMainThread } from 'node:worker_threads';
+const readPeak = () => process.platform === 'linux'
+  ? /VmHWM:\\s*(\\d+)/.exec(readFileSync('/proc/self/status', 'utf8'))[1]
+  : process.resourceUsage().maxRSS;
+if (isMainThread) process.on('exit', () => console.error('peak', readPeak()));`;
 
 let home: string;
 let dir: string;

@@ -28,6 +28,7 @@ const releases = [
   '0.12.0',
   '0.13.0',
 ];
+const pagePattern = /\/week\/(\.revision$|index\.html$|feedback\/)/;
 const regrade = 'grade in --roster roster.csv --assignment week.json --sandbox auto --out week';
 
 const hasPostgres = findPostgres() !== undefined;
@@ -115,6 +116,8 @@ async function restoreWeek(release: string, kind: string) {
       const files = readdirSync(join(dir, 'week'), { recursive: true, withFileTypes: true })
         .filter((entry) => entry.isFile() && entry.name !== 'changes-preview.txt')
         .map((entry) => join(entry.parentPath, entry.name))
+        // A class that needs no migration gets its pages from whichever build opens it.
+        .filter((path) => release !== releases.at(-1) || !pagePattern.test(path))
         .map((path) => [path, hashBytes(readFileSync(path))]);
       if (!address) return { files };
       const schemas = ['course', `class_${location.class}`];
