@@ -77,9 +77,8 @@ export interface EntryListing {
 /**
  * Lists a submissions directory, sorted by name. Skips system files and `excludedPaths`, such as
  * the output directory and the roster. A name that isn't UTF-8 has several possible decodings, and
- * the first that `matchesLearner` accepts is used, then the first that `isKnown` accepts, or else the
- * most likely one. Throws if the
- * directory doesn't exist.
+ * the first that `matchesLearner` accepts is used, then the first that `isKnown` accepts, or else
+ * the most likely one. Throws if the directory doesn't exist.
  */
 export function readSubmissionsDir(
   dir: string,

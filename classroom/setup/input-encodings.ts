@@ -5,6 +5,7 @@ import { canOpenFolder, isOutputDir } from '../intake/entry.ts';
 import { encodePath, readDirectory } from '../intake/file-name.ts';
 import { isIrrelevantPath } from '../intake/side-file.ts';
 import { decodeFile } from '../tables/encoding.ts';
+import { isXlsx } from '../tables/file-format.ts';
 import type { InputFile, RosterInput } from './input-files.ts';
 import { listNearbyWeeks } from './other-weeks.ts';
 import type { PreviousRun } from './previous-run.ts';
@@ -34,7 +35,8 @@ export async function listEncodingNotes(
   assignment: InputFile | undefined,
 ): Promise<string[]> {
   const files = [
-    roster && (await findRosterSheet(roster)),
+    // A workbook's encoding is never guessed, and unpacking it again is slow.
+    roster && !isXlsx(roster.bytes) ? await findRosterSheet(roster) : undefined,
     assignment && decodeFile(assignment.bytes, assignment.path, assignment.hints),
   ];
   return files.flatMap((file) => file?.encodingNote ?? []);
