@@ -40,8 +40,14 @@ export class Database {
     return new Database(await awaitResult(request));
   }
 
-  /** Reads a single file, for a tab that doesn't hold the workspace. */
+  /**
+   * Reads a single file, for a tab that doesn't hold the workspace. It never creates the database.
+   * Chromium freezes a page when the reader leaves it, and if that page was creating the database,
+   * no other page can open it.
+   */
   static async peek(name: string, path: string): Promise<string | undefined> {
+    const databases = await indexedDB.databases();
+    if (!databases.some((database) => database.name === name)) return undefined;
     const { connection } = await Database.open(name);
     const request = connection.transaction(storeName).objectStore(storeName).get(path);
     connection.close();

@@ -24,8 +24,6 @@ const waitForDoneMark = (visitor: Visitor, id: string) =>
   waitUntil(visitor, `document.querySelector('[data-id="${id}"] .done-mark')`);
 const waitForProgressSync = (visitor: Visitor) =>
   waitUntil(visitor, "!Object.keys(localStorage).some((key) => key.includes(' note '))");
-const _countQueuedEvents = ({ tab }: Visitor) =>
-  tab.evaluate("Object.keys(localStorage).filter((key) => key.includes('/next/ note ')).length");
 
 describeInBrowsers((context) => {
   async function openLesson(path: string, score = '0 of 4 correct'): Promise<Visitor> {
@@ -124,6 +122,17 @@ describeInBrowsers((context) => {
     await waitUntil(visitor, "document.querySelector('dl')");
     await storeFiles(visitor, { '.course/progress.json': progress });
     await waitForDoneMark(await openLesson('released', '1 of 4 correct'), 'etcd/revisions');
+  });
+
+  it("a lesson doesn't create the database, because leaving it midway would block other pages", async () => {
+    const visitor = await openLesson('first-visit');
+    await visitor.click(`${firstQuestion} summary`, '4');
+    await visitor.waitFor('1 of 4 correct');
+    // A page shows the queued answer only after it has looked for stored progress.
+    const later = await openLesson('first-visit', '1 of 4 correct');
+    expect(await later.tab.evaluate('indexedDB.databases().then(JSON.stringify)')).not.toContain(
+      'first-visit',
+    );
   });
 
   it("without storage, the quiz works and the page warns that progress isn't saved", async () => {
