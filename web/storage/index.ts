@@ -57,19 +57,18 @@ export async function openStorage(report: ShowNotice): Promise<void> {
   addEventListener('beforeunload', (event) => {
     if (!saver.isSaved && !isReplacing) event.preventDefault();
   });
-  offerHandover(async () => {
-    // The editor writes its text on this event, which is canceled while anything is unsaved.
-    while (!dispatchEvent(new Event('beforeunload', { cancelable: true }))) {
-      await save();
-      if (problem) return false;
-    }
-    return true;
-  });
+  offerHandover(saveNow);
 }
 
-/** Resolves once every change so far has been stored, or has failed to be. */
-export function saveNow(): Promise<void> {
-  return save();
+/** Stores every change, including the editor's text. Resolves to false if storage fails. */
+export async function saveNow(): Promise<boolean> {
+  await save();
+  // The editor writes its text on this event, which is canceled while anything is unsaved.
+  while (!dispatchEvent(new Event('beforeunload', { cancelable: true }))) {
+    await save();
+    if (problem) return false;
+  }
+  return true;
 }
 
 /** Explains why the learner's work isn't being saved. Returns null if it is. */

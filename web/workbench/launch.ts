@@ -7,7 +7,14 @@ import { watchDisk } from '../storage/workspace-files.ts';
 import { mountCheckpoint } from './checkpoint-view.ts';
 import { showMessage } from './dom.ts';
 import { ExerciseView } from './exercise/exercise-view.ts';
-import { readRoute, routeTitle, routeUrl, showAddress, updateNextLink } from './navigation.ts';
+import {
+  readRoute,
+  routeTitle,
+  routeUrl,
+  saveBeforeFollowingLinks,
+  showAddress,
+  updateNextLink,
+} from './navigation.ts';
 import { connectPanes } from './panes.ts';
 import { mountRecap } from './recap-view.ts';
 import type { Route } from './routes.ts';
@@ -44,6 +51,7 @@ export async function launch(): Promise<void> {
     void navigate();
   });
   connectPanes(workbench.editor);
+  saveBeforeFollowingLinks();
   watchDisk(() => updateNextLink(route, workbench));
   watchQueuedEvents(() => updateNextLink(route, workbench));
   const notices = [

@@ -40,6 +40,28 @@ export function readRoute({ outline, progress, clock }: Workbench): Route {
   return routes.get(requested) ?? findStartRoute(outline, progress.read());
 }
 
+/** Makes the links that replace the workbench with another page wait until the work is stored. */
+export function saveBeforeFollowingLinks(): void {
+  addEventListener('click', (event) => {
+    if (event.defaultPrevented || hasModifier(event)) return;
+    const link = (event.target as Element).closest('a[href]:not([target], [download])');
+    if (!(link instanceof HTMLAnchorElement) || link.pathname === location.pathname) return;
+    event.preventDefault();
+    void leave(link.href);
+  });
+}
+
+/** With a modifier key, a click opens the link elsewhere or downloads it. */
+function hasModifier({ altKey, ctrlKey, metaKey, shiftKey }: MouseEvent): boolean {
+  return altKey || ctrlKey || metaKey || shiftKey;
+}
+
+/** Leaving during a write would make the browser ask whether to discard it. */
+async function leave(url: string): Promise<void> {
+  await saveNow();
+  location.assign(url);
+}
+
 /** Points the Next link at the next step. It stands out once the exercise has passed. */
 export function updateNextLink(from: Route, workbench: Workbench): void {
   const progress = workbench.progress.read();
@@ -50,12 +72,11 @@ export function updateNextLink(from: Route, workbench: Workbench): void {
   if (!next) return;
   link.href = routeUrl(next);
   link.onclick = async (event) => {
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    if (hasModifier(event)) return;
     event.preventDefault();
     workbench.progress.saveSkips(skips);
-    // Leaving during a write would make the browser ask whether to discard it.
-    if (next.redirect) await saveNow();
-    location.assign(routeUrl(next));
+    if (next.redirect) await leave(routeUrl(next));
+    else location.assign(routeUrl(next));
   };
   const title = to && next.kind === to.kind ? formatStepTitle(to) : routeTitle(next);
   const label = t('Next: {title}', { title });

@@ -143,6 +143,20 @@ describeInBrowsers((context) => {
     expect(question).not.toContain('workspace-warning');
   });
 
+  it('a link saves the last keystroke, instead of asking whether to leave', async () => {
+    const visitor = await context.visit('leaving', 'workbench.html');
+    await visitor.openWarmUp();
+    await visitor.insertBeforeReturn('/* first */');
+    // One script does both, so that the autosave can't come between them.
+    await visitor.tab.evaluate(`void (
+      document.execCommand('insertText', false, '/* last */'),
+      document.querySelector('nav a[href*="search"]').click()
+    )`);
+    await visitor.waitFor('Search the lessons');
+    await visitor.click('nav a', 'Workbench');
+    await visitor.waitFor('/* first *//* last */');
+  });
+
   it('asks for persistent storage on the first edit, and still warns in Safari', async () => {
     const visitor = await openWarmUp('persistent');
     await visitor.tab.evaluate(`void Object.defineProperty(navigator, 'storage', { value: {
