@@ -50,7 +50,8 @@ it('completes a deletion at the next start, wherever it was killed', () => {
       );
     },
   );
-  expect([...outcomes]).toEqual(['kubeconfig']);
+  // A crash before the first write leaves the whole cluster.
+  expect([...outcomes]).toEqual([contents.join(), 'kubeconfig']);
   expect(writes).toBeGreaterThan(contents.length);
 });
 

@@ -1,10 +1,11 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 
-/** The fs calls that modify the disk. `writeFile` is covered by `open` and `write`. */
+/** The fs calls that modify the disk. For a string, `writeFile` calls neither `open` nor `write`. */
 const mutatingCalls = [
   'open',
   'write',
+  'writeFile',
   'rename',
   'link',
   'symlink',
@@ -50,6 +51,8 @@ export function crashBeforeWrite(nth: number, action: () => unknown): boolean {
   let count = 0;
   for (const [name, original] of originals)
     fsFunctions[name] = (...args) => {
+      // If reads counted, an action that reads what earlier runs left behind would never finish.
+      if (name === 'openSync' && (args[1] ?? 'r') === 'r') return original(...args);
       count += 1;
       if (count >= nth) throw new Error('dead');
       return original(...args);
