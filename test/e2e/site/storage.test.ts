@@ -152,7 +152,7 @@ describeInBrowsers((context) => {
       document.execCommand('insertText', false, '/* last */'),
       document.querySelector('nav a[href*="search"]').click()
     )`);
-    await visitor.waitFor('Search the lessons');
+    await visitor.waitFor('Search the lessons, the exercises');
     await visitor.click('nav a', 'Workbench');
     await visitor.waitFor('/* first *//* last */');
   });

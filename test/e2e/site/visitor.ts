@@ -78,10 +78,12 @@ export class Visitor {
       return box && [box.x + box.width / 2, box.y + box.height / 2];
     })()`;
     const locate = () => this.tab.evaluate(find) as Promise<[number, number] | undefined>;
-    const [x, y] = await vi.waitUntil(async () => {
+    // `waitFor` retries after an error, which a script gets if the page navigates while it runs.
+    const [x, y] = await vi.waitFor(async () => {
       const point = await locate();
       await setTimeout(50);
-      return String(await locate()) === String(point) && point;
+      if (point && String(await locate()) === String(point)) return point;
+      throw new Error(`Found no ${selector} with the text "${text}" that stays in place.`);
     }, pollOptions);
     await this.tab.clickAt(x, y);
   }
