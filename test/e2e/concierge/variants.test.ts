@@ -21,7 +21,7 @@ const sample = [
   'removes-every-finalizer',
   'deletes-its-original-and-waits',
   'polls',
-  'opens-requests-without-waiting',
+  'leaks-watches',
 ];
 
 beforeAll(() => {
@@ -42,8 +42,8 @@ for (const { name, trial, edits } of variants)
     `${trial} judges a controller that ${name}`,
     nightlyUnless(sample.includes(name)),
     async () => {
-      // On a slow computer, it would count as stuck before it had sent enough requests.
-      if (name === 'spins') {
+      // On a slow computer, these would count as stuck before they had sent enough requests.
+      if (['leaks-watches', 'spins'].includes(name)) {
         vi.useFakeTimers({ toFake: ['performance'] });
         onTestFinished(() => void vi.useRealTimers());
       }

@@ -269,12 +269,14 @@ export const variants: readonly Variant[] = [
     edits: [[addFinalizer, 'await new Promise(() => {});']],
   },
   {
-    name: 'opens-requests-without-waiting',
+    // It opens one at a time and lets none time out, so it reaches the limit on any computer.
+    name: 'leaks-watches',
     trial: 'no-faults',
     edits: [
       [
         addFinalizer,
-        'await Promise.allSettled(Array.from({ length: 900 }, () => new k8s.Watch(config).watch("/api/v1/secrets", {}, () => {}, () => {}))); return;',
+        `const watch = Object.assign(new k8s.Watch(config), { requestTimeoutMs: 2 ** 30 });
+        for (;;) await watch.watch('/api/v1/secrets', {}, () => {}, () => {});`,
       ],
     ],
   },
