@@ -289,6 +289,27 @@ describe('signal-box', nightly, () => {
     );
   });
 
+  it('refuses to exempt the agent, also while `signals` is still down', async () => {
+    const { cluster, check } = await startLate('signal-box', 0);
+    const serviceAccount = { namespace: 'signal-box', name: 'railway' };
+    await cluster.create('flowschemas', {
+      metadata: { name: 'railway' },
+      spec: {
+        matchingPrecedence: 1000,
+        priorityLevelConfiguration: { name: 'exempt' },
+        rules: [
+          {
+            subjects: [{ kind: 'ServiceAccount', serviceAccount }],
+            resourceRules: [
+              { verbs: ['list'], apiGroups: ['*'], resources: ['*'], namespaces: ['*'] },
+            ],
+          },
+        ],
+      },
+    });
+    expect(await check()).toContain('exempt from flow control');
+  });
+
   it("asks for the references if flow control starts a flow's newest request first", async () => {
     const own = { 'apiserver/flow-control': { FlowControl: NewestFirst } };
     await expect(startLate('signal-box', 0, own)).rejects.toThrow(NeedsReferences);

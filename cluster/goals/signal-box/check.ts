@@ -39,10 +39,7 @@ const overtakingRenewals = 3;
 /** Well over the 20 seconds for which the Lease of `signals` is valid. */
 const watchSeconds = 35;
 
-export const decisions = createFlowDecisions(
-  'signals',
-  async (cluster) => (await cluster.get('daemonsets', 'surveyor'))?.spec?.template.spec,
-);
+export const decisions = createFlowDecisions('signals', readAgentSpec);
 
 export const prepare: GoalRules['prepare'] = async (cluster, report) => {
   await slowDownLists(cluster, listSeconds);
@@ -53,7 +50,8 @@ export const prepare: GoalRules['prepare'] = async (cluster, report) => {
 };
 
 /** The learner must get the Lease renewals of `signals` out from behind the agent's lists. */
-export const check: GoalRules['check'] = (cluster) => checkDesk(cluster, 'signals');
+export const check: GoalRules['check'] = async (cluster) =>
+  (await checkNotExempt(cluster, await readAgentSpec(cluster))) ?? checkDesk(cluster, 'signals');
 
 const prevention: StageRules = {
   check,
@@ -141,13 +139,11 @@ async function trial(
   await waitForBacklog(cluster);
   const agents = await upgradeSurveyor(cluster);
   if (typeof agents === 'string') return agents;
-  const exemption = await checkNotExempt(cluster, agents[0]!);
-  if (exemption) return exemption;
   report(t('Watching `signals` for {seconds} seconds …', { seconds: watchSeconds }));
-  const relapse = await watchFor(cluster, watchSeconds, async () =>
-    (await isDeskServing(cluster, 'signals'))
-      ? checkNotExempt(cluster, agents[0]!)
-      : t("`signals` stopped serving again, because it couldn't renew its Lease in time."),
+  const relapse = await watchFor(
+    cluster,
+    watchSeconds,
+    async () => (await checkNotExempt(cluster, agents[0]!.spec)) ?? checkStillServing(cluster),
   );
   const sharedFlow = await checkSeparateFlows(cluster, agents[0]!);
   if (relapse) return joinSentences([relapse, sharedFlow ?? '']);
@@ -167,9 +163,20 @@ async function checkSeparateFlows(cluster: GoalCluster, agent: Pod): Promise<str
   );
 }
 
-/** Rejects a fix that lets the agent bypass flow control. */
-async function checkNotExempt(cluster: GoalCluster, agent: Pod): Promise<string | undefined> {
-  if (!(await findFlows(cluster, 'signals', agent.spec)).lists.isExempt) return undefined;
+async function checkStillServing(cluster: GoalCluster): Promise<string | undefined> {
+  if (await isDeskServing(cluster, 'signals')) return undefined;
+  return t("`signals` stopped serving again, because it couldn't renew its Lease in time.");
+}
+
+/**
+ * Rejects a fix that lets the agent bypass flow control. This comes before any symptom, because
+ * unlimited lists overload the apiserver on a slow computer, and `signals` then never recovers.
+ */
+async function checkNotExempt(
+  cluster: GoalCluster,
+  agent: PodSpec | undefined,
+): Promise<string | undefined> {
+  if (!agent || !(await findFlows(cluster, 'signals', agent)).lists.isExempt) return undefined;
   return t(
     "The lists from `surveyor` are exempt from flow control, so nothing would stop them from exhausting a real apiserver's memory.",
   );
@@ -222,6 +229,10 @@ async function upgradeSurveyor(cluster: GoalCluster): Promise<Stored<Pod>[] | st
   return pods.every((pod) => runsProgram(pod, 'course-surveyor'))
     ? pods
     : t('The code of the program `{name}` has changed.', { name: 'surveyor' });
+}
+
+async function readAgentSpec(cluster: GoalCluster): Promise<PodSpec | undefined> {
+  return (await cluster.get('daemonsets', 'surveyor'))?.spec?.template.spec;
 }
 
 function isUpgraded({ spec }: Pod): boolean {
