@@ -289,8 +289,8 @@ describe('signal-box', nightly, () => {
     );
   });
 
-  it('refuses to exempt the agent, also while `signals` is still down', async () => {
-    const { cluster, check } = await startLate('signal-box', 0);
+  it('refuses to exempt the agent, while `signals` is down and in the trial', async () => {
+    const { harness, cluster, runTrial, check } = await startLate('signal-box', 0);
     const serviceAccount = { namespace: 'signal-box', name: 'railway' };
     await cluster.create('flowschemas', {
       metadata: { name: 'railway' },
@@ -308,6 +308,11 @@ describe('signal-box', nightly, () => {
       },
     });
     expect(await check()).toContain('exempt from flow control');
+
+    // The trial brings the agent back.
+    await cluster.delete('daemonsets', 'surveyor');
+    await harness.advanceSeconds(60);
+    expect(await runTrial()).toContain('exempt from flow control');
   });
 
   it("asks for the references if flow control starts a flow's newest request first", async () => {
