@@ -3,34 +3,17 @@ import { fileURLToPath } from 'node:url';
 import type { ProvidedContext } from 'vitest';
 import { defineConfig, type Plugin, type TestProjectInlineConfiguration } from 'vitest/config';
 import { layerNames } from './test/import-rules.ts';
-import { classifyTests, type TestFile } from './test/support/classify-tests.ts';
-import { Sequencer } from './test/support/sequencer.ts';
+import SummaryReporter from './test/run/summary-reporter.ts';
 import { shortRunFlags } from './test/support/short-run-flags.ts';
 
 const resolvePath = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
-const folders = [...layerNames, 'bench', 'scripts'];
-const unitGlobs = [
-  `{${folders}}/**/*.test.{ts,tsx}`,
-  'test/*.test.ts',
-  'test/{oracle,possible-input,support}/**/*.test.ts',
-];
-const testFiles = classifyTests(resolvePath('.'), [...folders, 'test/oracle']);
-const listTests = (kind: TestFile['kind'], isolated: boolean) =>
-  testFiles
-    .filter((each) => each.kind === kind && each.needsIsolation === isolated)
-    .map(({ path }) => path);
-const isolatedUnit = listTests('unit', true);
-const integration = listTests('integration', false);
-const isolatedIntegration = listTests('integration', true);
-/**
- * These tests need a real etcd. They live in the answer keys anyway, because each key is a single
- * directory that a school can replace.
- */
-const answerKeyEtcdTests = 'grader/answer-keys/*/*/etcd.test.ts';
+const folders = `{${[...layerNames, 'bench', 'scripts', 'test']}}`;
+const integrationTests = `${folders}/**/*.integration.test.{ts,tsx}`;
+const isolatedTests = `${folders}/**/*.isolated.test.{ts,tsx}`;
 const siteTests = 'test/e2e/{site/**/*,differential/*}.test.ts';
-/** These use no browser, or always Chromium. */
-const singleRunSiteTests = 'test/e2e/**/{differential,frozen-arguments,in-node,links}.test.ts';
+/** What depends most on the browser's engine. */
+const crossBrowserTests = 'test/e2e/site/{editor,journey,points,storage,workbench}.test.ts';
 const alwaysExcluded = ['**/node_modules/**', '**/answer-keys/**/suite.test.ts', '**/fixture/**'];
 
 /**
@@ -59,8 +42,7 @@ function defineSiteProject(
   name: string,
   browser: ProvidedContext['browser'],
 ): TestProjectInlineConfiguration {
-  return defineProject(name, [siteTests], {
-    exclude: browser === 'chromium' ? [] : [singleRunSiteTests],
+  return defineProject(name, [browser === 'chromium' ? siteTests : crossBrowserTests], {
     globalSetup: ['test/e2e/site/build-site.ts'],
     provide: { browser },
   });
@@ -99,36 +81,34 @@ export default defineConfig({
       LC_MESSAGES: '',
       COURSE_LANGUAGE: '',
     },
-    setupFiles: ['test/support/own-data-directory.ts'],
-    sequence: { sequencer: Sequencer },
+    // Files share a process, because importing the course takes longer than most of them do.
+    isolate: false,
+    globalSetup: ['test/run/global-setup.ts'],
+    setupFiles: ['test/run/measure-cpu.ts', 'test/run/reset-environment.ts'],
+    reporters: ['default', new SummaryReporter()],
+    slowTestThreshold: 10_000,
     fsModuleCache: true,
     // Gives the grader its own copy of chai. Vitest's copy already has vitest's matchers, and adding
     // them a second time breaks `rejects.toThrow`.
     server: { deps: { inline: ['@vitest/expect', 'chai'] } },
     tags: [
-      { name: 'slow', description: 'Files that take too long for npm test: npm run test:e2e' },
-      { name: 'nightly', description: 'Extra cases of slow tests: npm run test:all' },
-      { name: 'release', description: 'Nightly cases that npm run test:changed leaves out' },
+      { name: 'nightly', description: 'Extra cases, which only npm run test:all runs' },
       {
         name: 'skips-on-purpose',
         description: "Files that test skipping, so their skips don't count",
       },
     ],
-    // From quick to slow, which is the order that `--bail` runs them in.
     projects: [
-      defineProject('unit', unitGlobs, {
-        exclude: [...isolatedUnit, ...integration, ...isolatedIntegration, answerKeyEtcdTests],
-        isolate: false,
+      defineProject('unit', [`${folders}/**/*.test.{ts,tsx}`], {
+        exclude: [integrationTests, isolatedTests, 'test/e2e/**'],
         execArgv: shortRunFlags,
       }),
-      defineProject('unit-isolated', isolatedUnit),
-      defineProject('integration', integration, { isolate: false }),
-      defineProject('integration-isolated', isolatedIntegration),
-      defineProject('e2e', ['test/e2e/**/*.test.ts', answerKeyEtcdTests], { exclude: [siteTests] }),
+      defineProject('integration', [integrationTests]),
+      defineProject('isolated', [isolatedTests], { isolate: true }),
+      defineProject('e2e', ['test/e2e/**/*.test.ts'], { exclude: [siteTests] }),
       defineSiteProject('e2e-site', 'chromium'),
       defineSiteProject('browser-firefox', 'firefox'),
       defineSiteProject('browser-webkit', 'webkit'),
-      defineProject('soak', ['test/soak/*.test.ts']),
     ],
   },
 });

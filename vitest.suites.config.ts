@@ -84,7 +84,7 @@ export default defineConfig({
     // long.
     isolate: false,
     execArgv: shortRunFlags,
-    // `npm test` runs the suites beside other steps, which may keep the machine busy.
+    // Generous, because a busy machine is many times slower than an idle one.
     testTimeout: 60_000,
     setupFiles: [
       join(root, 'grader/engine/testing/fixed-seed.ts'),

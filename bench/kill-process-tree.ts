@@ -1,5 +1,5 @@
 import { listDescendants } from '../grader/sandbox/process-tree.ts';
-import { Cgroup, sendSignal } from './cpu-time.ts';
+import { Cgroup, sendSignal } from '../test/support/cgroup.ts';
 
 /** Kills a process group's leader and all its descendants, including those that left the group. */
 export function killProcessTree(leader: number): void {

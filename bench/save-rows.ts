@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Exercise, secretFiles } from '../exercises/catalog.ts';
 import { readMutants } from '../grader/author/read-mutants.ts';
-import { Cgroup } from './cpu-time.ts';
+import { Cgroup } from '../test/support/cgroup.ts';
 import { measureInterleaved, median, runSync } from './measure.ts';
 import { createCpuRow, type Row, skipRow } from './row.ts';
 import { WatchingCommand } from './watching-command.ts';

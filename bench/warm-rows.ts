@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Exercise } from '../exercises/catalog.ts';
-import { Cgroup } from './cpu-time.ts';
+import { Cgroup } from '../test/support/cgroup.ts';
 import { measureInterleaved, median, runSync } from './measure.ts';
 import { plainVitestArgs, submissionEnv } from './plain-vitest.ts';
 import { createCpuRow, type Row, skipRow } from './row.ts';

@@ -1,6 +1,6 @@
 // @ts-check
 // The programs that the build writes to dist/. Each group is one esbuild run, and maps a program's
-// name to its source. `test:changed` uses this to see which sources a test runs when it starts one.
+// name to its source.
 
 export const entryPoints = {
   cli: { course: 'bin/course.ts' },

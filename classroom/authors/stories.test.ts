@@ -1,4 +1,4 @@
-// `bin/commands/class/team-stories.test.ts` runs the same stories through the real commands.
+// `bin/commands/class/team-stories.integration.test.ts` runs the same stories through the real commands.
 
 import { it } from 'vitest';
 import { FakeClass, rulesWithDeadline } from '../testing/fake-class.ts';

@@ -12,7 +12,7 @@ import { basename, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { hashOriginal, readTranslation } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { beforeRelease } from '../../test/support/nightly.ts';
+import { nightly } from '../../test/support/nightly.ts';
 import { checkMessages, findMissingMessages } from './check-messages.ts';
 import { checkTranslations } from './check-translations.ts';
 import { findTranslations } from './find-translations.ts';
@@ -34,7 +34,7 @@ it('keeps showing every translated text, as stale, after a typo is fixed in the 
 // These run nightly, so that contributors don't need to know Chinese.
 it.for(['lessons', 'exercises', 'cluster/goals'])(
   'translates every text in %s',
-  beforeRelease,
+  nightly,
   (dir) => {
     const translations = readdirSync(join(courseRoot, dir), { recursive: true, encoding: 'utf8' })
       .filter((path) => /\b(en|brief|hints|guide|goal)\.md$/.test(path))
@@ -44,11 +44,11 @@ it.for(['lessons', 'exercises', 'cluster/goals'])(
   },
 );
 
-it('translates every message', beforeRelease, () => {
+it('translates every message', nightly, () => {
   expect(findMissingMessages(courseRoot, 'zh-CN')).toEqual([]);
 });
 
-it('has no stale translations, in any language', beforeRelease, () => {
+it('has no stale translations, in any language', nightly, () => {
   const findings = [...checkTranslations(courseRoot), ...checkMessages(courseRoot)];
   expect(findings.map(({ message }) => message)).toEqual([]);
 });

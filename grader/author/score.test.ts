@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { readCatalog, StaleError } from '../../exercises/index.ts';
-import { beforeRelease } from '../../test/support/nightly.ts';
+import { nightly } from '../../test/support/nightly.ts';
 import { courseRoot } from '../course-root.ts';
 import { checkScore, hashScoreInputs, writeScore } from './score.ts';
 
@@ -44,7 +44,7 @@ it.each([
 
 it.for(catalog.filter(({ open }) => !open))(
   '$id has an up-to-date score',
-  beforeRelease,
+  nightly,
   async (exercise) => {
     expect((await checkScore(exercise)).map(({ message }) => message)).toEqual([]);
   },

@@ -3,6 +3,6 @@
  * test gives the command a home of its own, it uses the test file's data directory.
  */
 export function createCleanEnvironment(env: Record<string, string> = {}): Record<string, string> {
-  const { PATH = '', HOME = '', XDG_DATA_HOME = '' } = process.env;
-  return { PATH, HOME, ...(env.HOME === undefined && { XDG_DATA_HOME }), ...env };
+  const { PATH = '', HOME = '', TMPDIR = '', XDG_DATA_HOME = '' } = process.env;
+  return { PATH, HOME, TMPDIR, ...(env.HOME === undefined && { XDG_DATA_HOME }), ...env };
 }

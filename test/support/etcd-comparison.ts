@@ -1,6 +1,6 @@
-// Set-up for the answer keys' `etcd.test.ts`, which compare a reference solution with a real etcd
+// Set-up for the answer keys' `etcd.integration.test.ts`, which compare a reference solution with a real etcd
 // 3.4. To run more seeds or operations:
-// ETCD_SEEDS=1,2,3 ETCD_OPERATIONS=3000 npx vitest run grader/answer-keys/etcd/watch/etcd.test.ts
+// ETCD_SEEDS=1,2,3 ETCD_OPERATIONS=3000 npx vitest run grader/answer-keys/etcd/watch/etcd.integration.test.ts
 import { type MultiVersionStore, type RequestOp, runOperation } from 'course/kit';
 import { onTestFinished } from 'vitest';
 import { findFreePorts } from '../../cluster/servers/etcd/testing/real-etcd.ts';

@@ -3,8 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { courseRoot } from '../../grader/course-root.ts';
 
-if (!process.env.COURSE_BUILD_IS_FRESH)
-  execFileSync(process.execPath, ['scripts/build-when-old.mjs'], { cwd: courseRoot });
+execFileSync(process.execPath, ['scripts/build-when-old.mjs'], { cwd: courseRoot });
 
 // Omitting `.ts` keeps the alias from matching again.
 export * from '../../grader/bundle/built-file';

@@ -3,12 +3,6 @@ import type { TestOptions } from 'vitest';
 /** Options for a test that `npm test` and `npm run test:e2e` leave out. */
 export const nightly: TestOptions = { tags: ['nightly'] };
 
-/**
- * Options for a nightly test of something that may lag behind until the next release, such as a
- * translation. `npm run test:changed` leaves it out too, so that it never fails a pull request.
- */
-export const beforeRelease: TestOptions = { tags: ['nightly', 'release'] };
-
 /** Options for one of many similar cases, of which only a sample always runs. */
 export function nightlyUnless(isInSample: boolean): TestOptions {
   return isInSample ? {} : nightly;

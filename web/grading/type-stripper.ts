@@ -1,5 +1,5 @@
 // The browser's replacement for grader/engine/submission/type-stripper.ts, because esbuild would be
-// a 4 MB download. same-meaning.test.ts compares the two with each other and with vitest.
+// a 4 MB download. same-meaning.isolated.test.ts compares the two with each other and with vitest.
 import { parser } from '@lezer/javascript';
 import type { TransformOptions } from 'esbuild';
 import { transform } from 'sucrase';

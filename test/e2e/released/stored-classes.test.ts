@@ -1,4 +1,4 @@
-// What classroom/store/migration/released-classes.test.ts doesn't cover. A directory has a class's
+// What classroom/store/migration/released-classes.integration.test.ts doesn't cover. A directory has a class's
 // inputs, its weeks without their pages, and what that release exported as grades.json or term.json.
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// Runs the table of container behaviors as Pods. test/oracle/containers/runc.test.ts checks its
+// Runs the table of container behaviors as Pods. test/oracle/containers/runc.integration.test.ts checks its
 // answers against a real runtime.
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

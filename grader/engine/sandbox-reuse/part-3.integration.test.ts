@@ -1,0 +1,3 @@
+import { compareAllSolutions } from '../testing/sandbox-reuse.ts';
+
+compareAllSolutions(3);

@@ -1,4 +1,0 @@
-// @module-tag slow
-import { compareAllSolutions } from '../testing/sandbox-reuse.ts';
-
-compareAllSolutions(6);

@@ -1,0 +1,20 @@
+import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Cgroup } from '../support/cgroup.ts';
+
+/**
+ * Gives the run one temporary directory. When the run ends, this kills every process that the tests
+ * left running and removes the directory, so even a failed test leaves nothing behind.
+ */
+export default function setup(): () => void {
+  // The name is short because the path of a Unix socket can't exceed about 100 bytes.
+  const dir = mkdtempSync(join(tmpdir(), 't-'));
+  // Some tests run a command as another user.
+  chmodSync(dir, 0o755);
+  process.env.COURSE_TEST_RUN_DIR = dir;
+  return () => {
+    Cgroup.closeAllOf(process.pid);
+    rmSync(dir, { recursive: true, force: true, maxRetries: 3 });
+  };
+}
