@@ -14,7 +14,7 @@ const workspace = new Workspace();
 /** Generous, so that a busy machine doesn't cause timeouts. */
 const wallClockFactor = 200;
 /**
- * Reuses one sandbox, because starting one takes longer than grading. sandbox-reuse/
+ * Reuses one sandbox, because starting one takes longer than grading. sandbox-reuse.integration.test.ts
  * verifies that the verdicts are the same.
  */
 const grade = (text: string) =>

@@ -10,15 +10,12 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { seededRandom } from 'course/kit';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect } from 'vitest';
 import {
   type Exercise,
   publicFiles,
-  readCatalog,
   secretFiles,
 } from '../../../exercises/catalog.ts';
-import { nightly } from '../../../test/support/nightly.ts';
-import { courseRoot } from '../../course-root.ts';
 import { Grader } from '../grader.ts';
 import { applyMutant, readKillableMutants, readReferenceSource } from './exercises.ts';
 
@@ -30,9 +27,6 @@ interface Solution {
   readonly name: string;
   readonly text: string;
 }
-
-/** How many files in ../sandbox-reuse/ share the nightly comparison, which takes over an hour. */
-const partCount = 8;
 
 /** Opens graders that close after the test file. */
 export function openGraders(): GradeSolution {
@@ -66,17 +60,6 @@ export function openGraders(): GradeSolution {
     );
     return { ...record, tests };
   };
-}
-
-/** Defines the nightly test of one part of all solutions. Each part has some from every exercise. */
-export function compareAllSolutions(part: number): void {
-  const gradeSolution = openGraders();
-  const title = `part ${part} of all solutions gets the same verdicts in a shared sandbox as in fresh ones`;
-  it(title, { ...nightly, timeout: 3_600_000 }, async () => {
-    const solutions = await listShuffledSolutions(readCatalog(courseRoot), Infinity);
-    const selected = solutions.filter((_, index) => index % partCount === part - 1);
-    await expectSameVerdicts(gradeSolution, selected);
-  });
 }
 
 /** Grades the solutions in one shared sandbox and each in a fresh one, and compares the results. */

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { isInstalled } from '../../../bin/commands/cluster/installed-programs.ts';
 import { course } from '../../../bin/testing/course-process.ts';
 import { findCluster } from '../../../cluster/index.ts';
@@ -17,7 +17,7 @@ const home = mkdtempSync(join(tmpdir(), 'course-goal-shell-'));
 const workspace = join(home, 'my-cluster');
 const run = (...args: string[]) => course(workspace, args, { HOME: home });
 const clients = await findClients(newest);
-process.env.PATH = [clients && dirname(clients.kubectl), process.env.PATH].join(delimiter);
+vi.stubEnv('PATH', [clients && dirname(clients.kubectl), process.env.PATH].join(delimiter));
 const reached = "✓ You've reached the goal. Run exit";
 
 function has(program: string): boolean {

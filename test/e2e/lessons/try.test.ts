@@ -1,5 +1,5 @@
 // Runs the commands that lessons ask readers to try, without bubblewrap and on a fresh cluster for
-// each lesson. The try-*.test.ts files run them with bubblewrap.
+// each lesson. try-on-shared-cluster.test.ts runs them with bubblewrap.
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { courseRoot } from '../../../grader/index.ts';
 import { defineSample } from '../../support/nightly.ts';

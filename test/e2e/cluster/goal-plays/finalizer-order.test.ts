@@ -5,7 +5,7 @@ import { describe, expect } from 'vitest';
 import { readCatalog } from '../../../../exercises/index.ts';
 import { courseRoot } from '../../../../grader/index.ts';
 import { nightly } from '../../../support/nightly.ts';
-import { playOnFiles } from './play-goals.ts';
+import { playOnFiles } from './play-scenario.ts';
 
 function writeFiles(workspace: string, parts: readonly string[]): void {
   for (const { id, answerKey, file } of readCatalog(courseRoot)) {

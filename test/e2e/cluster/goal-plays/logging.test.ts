@@ -7,7 +7,7 @@ import { ClusterFolder } from '../../../../cluster/daemon/cluster-folder.ts';
 import { findCollectedLines } from '../../../../cluster/index.ts';
 import { readCatalog } from '../../../../exercises/index.ts';
 import { courseRoot } from '../../../../grader/index.ts';
-import { playOnFiles } from './play-goals.ts';
+import { playOnFiles } from './play-scenario.ts';
 
 /** The first line of a function or a method, as esbuild prints it. */
 const functionStart = /^ *(?:export |static |get |function\*? )*([#\w]+)\(.*\) \{$/gm;

@@ -30,8 +30,6 @@ const localProfile = {
 } as Partial<HostProfile> as HostProfile;
 let tarball: string;
 
-/** Declares the journey on each host that has this sandbox, or else once on this machine. */
-export function describeJourneys(sandbox: HostProfile['sandbox']): void {
   beforeAll(() => {
     const dir = mkdtempSync(join(tmpdir(), 'course-journey-'));
     const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', dir];
@@ -39,14 +37,11 @@ export function describeJourneys(sandbox: HostProfile['sandbox']): void {
     tarball = join(dir, filename);
     return () => rmSync(dir, { recursive: true, force: true });
   });
-  const profiles = hostProfiles.filter((profile) => profile.sandbox === sandbox);
-  // This machine takes the place of the host that always runs.
-  const canRun = runsLocally ? profiles.some(({ alwaysRuns }) => alwaysRuns) : canEmulate();
-  describe.runIf(hasTmux() && canRun).each(runsLocally ? [localProfile] : profiles)(
-    'on $name',
-    defineSteps,
-  );
-}
+
+describe.runIf(hasTmux() && (runsLocally || canEmulate())).each(runsLocally ? [localProfile] : hostProfiles)(
+  'on $name',
+  defineSteps,
+);
 
 function canEmulate(): boolean {
   const probe = 'ip link set lo up && bwrap --unshare-user --ro-bind / / true';

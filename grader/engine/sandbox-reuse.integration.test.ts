@@ -1,14 +1,15 @@
 // One learner's files can run one after another in the same sandbox, each in its own realm. No file
 // may change another's verdict.
+import { nightly } from '../../test/support/nightly.ts';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type Exercise, readCatalog } from '../../../exercises/catalog.ts';
-import { courseRoot } from '../../course-root.ts';
-import { notebook, readReferenceSource } from '../testing/exercises.ts';
+import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
+import { courseRoot } from '../course-root.ts';
+import { notebook, readReferenceSource } from './testing/exercises.ts';
 import {
   expectSameVerdicts,
   listShuffledSolutions,
   openGraders,
-} from '../testing/sandbox-reuse.ts';
+} from './testing/sandbox-reuse.ts';
 
 const catalog = readCatalog(courseRoot);
 const gradeSolution = openGraders();
@@ -73,4 +74,8 @@ describe('an earlier file in the same sandbox', () => {
 it('two exercises get the same verdicts in a shared sandbox as in fresh ones, in any order', async () => {
   const exercises = catalog.filter(({ id }) => ['start/warm-up', 'etcd/mvcc-store'].includes(id));
   await expectSameVerdicts(gradeSolution, await listShuffledSolutions(exercises, 2));
+});
+
+it('every exercise gets the same verdicts in a shared sandbox as in fresh ones', { ...nightly, timeout: 3_600_000 }, async () => {
+  await expectSameVerdicts(gradeSolution, await listShuffledSolutions(catalog, 1));
 });

@@ -3,9 +3,6 @@ import { defineSample } from '../../support/nightly.ts';
 import { LessonCluster } from './lesson-cluster.ts';
 import { canTry, kubectl, lessonsToTry } from './lessons-to-try.ts';
 
-/** Each group of chapters has its own test file, so that the groups can run in parallel. */
-type ChapterGroup = 'control plane' | 'nodes' | 'add-ons';
-
 /** The lessons that every run tries. There are some from each chapter. */
 const tierOf = defineSample(
   lessonsToTry.map(({ id }) => id),
@@ -38,8 +35,7 @@ const tierOf = defineSample(
   ],
 );
 
-/** Defines a test for each lesson in a group. The lessons share one cluster, as a reader's do. */
-export function tryOnSharedCluster(group: ChapterGroup): void {
+// The lessons share one cluster, as a reader's do.
   describe('commands print what the lesson says', () => {
     let cluster: LessonCluster | undefined;
     const closeCluster = () => {
@@ -48,8 +44,7 @@ export function tryOnSharedCluster(group: ChapterGroup): void {
     };
     afterAll(closeCluster);
 
-    const lessons = lessonsToTry.filter(({ id }) => getGroup(id) === group);
-    for (const lesson of lessons)
+    for (const lesson of lessonsToTry)
       it.runIf(canTry(lesson))(lesson.id, tierOf(lesson.id), async ({ onTestFailed }) => {
         // A lesson that stops halfway may leave the cluster broken.
         onTestFailed(closeCluster);
@@ -58,9 +53,3 @@ export function tryOnSharedCluster(group: ChapterGroup): void {
         expect(await cluster.reset()).toBeNull();
       });
   });
-}
-
-function getGroup(lessonId: string): ChapterGroup {
-  if (/^(etcd|apiserver|scheduler|controllers)\//.test(lessonId)) return 'control plane';
-  return /^(kubelet|proxy)\//.test(lessonId) ? 'nodes' : 'add-ons';
-}

@@ -1,3 +1,0 @@
-import { compareAllSolutions } from '../testing/sandbox-reuse.ts';
-
-compareAllSolutions(5);

@@ -1,3 +1,0 @@
-import { playGoals } from './play-goals.ts';
-
-playGoals('fgh');

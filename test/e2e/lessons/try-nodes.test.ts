@@ -1,3 +1,0 @@
-import { tryOnSharedCluster } from './try-on-shared-cluster.ts';
-
-tryOnSharedCluster('nodes');

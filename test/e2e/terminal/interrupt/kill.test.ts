@@ -1,3 +1,0 @@
-import { testInterrupt } from './test-interrupt.ts';
-
-testInterrupt('kill -9');
