@@ -79,6 +79,17 @@ describe.each([
   });
 });
 
+it.each([
+  ['labelSelector=own', ['b', 'kube-root-ca.crt']],
+  ['labelSelector=!own', ['a']],
+  ['fieldSelector=metadata.name%3Db', ['a', 'kube-root-ca.crt']],
+])('deletes only the objects of a collection that match %s', (selector, remaining) => {
+  test.you.create('configmaps', { metadata: { name: 'b' } });
+  expect(api.request('DELETE', `${configMaps}?${selector}`).code).toBe(200);
+  const names = api.request('GET', configMaps).items!.map(({ metadata }) => metadata.name);
+  expect(names).toEqual(remaining);
+});
+
 it('rejects conflicting or unsupported DeleteOptions', () => {
   const errorFor = (body: object) => api.request('DELETE', `${configMaps}/a`, body).message;
   expect(errorFor({ propagationPolicy: 'Later' })).toBe(

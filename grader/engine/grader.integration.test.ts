@@ -66,6 +66,33 @@ describe('Grader.grade', () => {
     expect(starts.map((start) => starts.indexOf(start))).toEqual([0, 0, 2, 2, 4, 5]);
   });
 
+  it('grades a file again in a fresh sandbox if a reused one dies', async () => {
+    const first = await grade(
+      referenceWith(decipher, `${decipher}\nconsole.log(performance.timeOrigin);`),
+    );
+    const startTime = first.tests.find(({ output }) => output !== '')!.output.split('\n')[0];
+    const exitIfReused = `if (performance.timeOrigin === ${startTime}) process.exit(3);`;
+    const printStartTime = 'console.log(performance.timeOrigin);';
+    const second = await grade(
+      referenceWith(decipher, `${decipher}\n${exitIfReused}\n${printStartTime}`),
+    );
+    expect(second).toMatchObject({ status: 'passed', points: 100 });
+    expect(second.tests.map(({ output }) => output).join('')).not.toContain(startTime);
+  });
+
+  it('generates the random input from the requested seed', async () => {
+    workspace.write(notebook.file, referenceWith(decipher, `${decipher}\nconsole.log(text, shift);`));
+    const listInputs = async (seed: number) => {
+      const request = { exercise: notebook, root: workspace.root, owner: 'the author', seed };
+      const record = await grader.grade(request);
+      expect(record.seed).toBe(seed);
+      return record.tests.map(({ output }) => output);
+    };
+    const inputs = await listInputs(7);
+    expect(await listInputs(7)).toEqual(inputs);
+    expect(await listInputs(8)).not.toEqual(inputs);
+  });
+
   it('returns the same verdicts in a reused sandbox as in a fresh one', async () => {
     for (const mutant of (await readKillableMutants(notebook)).slice(0, 5)) {
       const text = applyMutant(notebook, mutant);
