@@ -16,8 +16,8 @@ for service in mariadb redis-server; do
   { systemctl disable --now $service || service $service stop; } >/dev/null 2>&1 || true
 done
 # Debian packages both browsers. Ubuntu has only snaps, but GitHub's runners come with both.
-if ! command -v chromium >/dev/null; then
-  apt-get install -y -qq --no-install-recommends chromium >/dev/null || echo "Chromium cannot be installed here."
+if ! command -v chromium-headless-shell >/dev/null; then
+  apt-get install -y -qq --no-install-recommends chromium-headless-shell >/dev/null 2>&1 || command -v chromium >/dev/null || echo "Chromium cannot be installed here."
 fi
 if [ "${1:-}" = --nightly ] && ! command -v firefox >/dev/null; then
   apt-get install -y -qq --no-install-recommends firefox-esr >/dev/null || echo "Firefox cannot be installed here."

@@ -1,3 +1,4 @@
+import { seedVerdicts } from '../../test/support/seed-verdicts.ts';
 import { appendFileSync, copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
@@ -22,6 +23,12 @@ const run = (...args: string[]) => course(workspace, args);
 function solve(id: string): void {
   const { answerKey, file } = catalog.find((each) => each.id === id)!;
   copyFileSync(join(answerKey, secretFiles.reference), join(workspace, file));
+}
+
+async function passCorePath(except?: string): Promise<void> {
+  const exercises = catalog.filter(({ id, heart }) => heart && id !== except);
+  for (const { id } of exercises) solve(id);
+  await seedVerdicts(workspace, exercises);
 }
 
 function showLastHint(groupIndex: number): string {
@@ -50,10 +57,8 @@ it("a last hint unlocks the solution and says how to move on, but doesn't touch 
   expect(readFile()).toBe(before);
 });
 
-it('after the core path, passing an exercise chooses its milestone', () => {
-  for (const { id, heart } of catalog) {
-    if (heart) solve(id);
-  }
+it('after the core path, passing an exercise chooses its milestone', async () => {
+  await passCorePath();
   const listNext = (): unknown => JSON.parse(run('list', '--json').out).nextStep;
   expect(listNext()).toEqual({ kind: 'checkpoint', id: 'controllers/informer-workqueue' });
   solve('controllers/pv-binder');
@@ -93,11 +98,9 @@ it('the finale credits only the files that pass, and names the others', () => {
     expect(meaning).toBe(`The reference solution stands in for ${exercise}.`);
 });
 
-it('the finale takes someone who is stuck in the last core exercise on to the milestones', () => {
+it('the finale takes someone who is stuck in the last core exercise on to the milestones', async () => {
   const last = 'controllers/informer-workqueue';
-  for (const { id, heart } of catalog) {
-    if (heart && id !== last) solve(id);
-  }
+  await passCorePath(last);
   appendFileSync(join(workspace, `${last}.ts`), 'export const attempt = 1;\n');
   run('grade', last);
   expect(run('list').out).not.toContain('Roll out without downtime');

@@ -1,4 +1,4 @@
-import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Cgroup } from '../support/cgroup.ts';
@@ -13,6 +13,11 @@ export default function setup(): () => void {
   // Some tests run a command as another user.
   chmodSync(dir, 0o755);
   process.env.COURSE_TEST_RUN_DIR = dir;
+  // Without this, every command that gets a new home directory would compile the course again.
+  const compileCache = join(dir, 'compile-cache');
+  mkdirSync(compileCache);
+  chmodSync(compileCache, 0o1777);
+  process.env.NODE_COMPILE_CACHE = compileCache;
   return () => {
     Cgroup.closeAllOf(process.pid);
     rmSync(dir, { recursive: true, force: true, maxRetries: 3 });

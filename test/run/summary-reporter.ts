@@ -30,7 +30,7 @@ export default class SummaryReporter implements Reporter {
       '',
     ];
     const lines = [
-      ...(costs.length > 1 ? mostExpensive : []),
+      ...(costs.length > 0 ? mostExpensive : []),
       ...this.#summarize(modules, unhandledErrors),
     ];
     this.#vitest.logger.log(lines.join('\n'));

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
-import { reuseGradings } from '../../../test/e2e/class/reuse-gradings.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
 

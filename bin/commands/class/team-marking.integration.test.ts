@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } 
 import { applyMarkRequest } from '../../../classroom/marking/apply-mark-request.ts';
 import { getWorkView } from '../../../classroom/marking/marking-view.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
-import { reuseGradings } from '../../../test/e2e/class/reuse-gradings.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
 

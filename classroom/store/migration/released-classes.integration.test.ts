@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
-import { reuseGradings } from '../../../test/e2e/class/reuse-gradings.ts';
+import { reuseGradings } from '../../testing/reuse-gradings.ts';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { nightlyUnless } from '../../../test/support/nightly.ts';
 import { reportSkipped } from '../../../test/support/report-skipped.ts';

@@ -1,3 +1,4 @@
+import { createCleanEnvironment } from '../../support/clean-environment.ts';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { listDescendants } from '../../../grader/sandbox/process-tree.ts';
@@ -12,9 +13,8 @@ export interface ExitResult {
 
 /** Spawns a course command in a clean environment. */
 export function startCourse(...args: readonly string[]): ChildProcess {
-  const { PATH, HOME } = process.env;
   return spawn(process.execPath, [builtFile('course.js'), ...args], {
-    env: { PATH, HOME },
+    env: createCleanEnvironment(),
     stdio: ['ignore', 'pipe', 'pipe'],
   });
 }

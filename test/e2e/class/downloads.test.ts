@@ -12,7 +12,7 @@ import {
 } from '../../../classroom/testing/fake-downloads.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { getSandboxReport } from '../../../grader/index.ts';
-import { reuseGradings } from './reuse-gradings.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 
 reuseGradings();
 

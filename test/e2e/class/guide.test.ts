@@ -1,4 +1,5 @@
 // Follows docs/teaching.md in an empty directory, taking the roster and each command from the page.
+import { createCleanEnvironment } from '../../support/clean-environment.ts';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,11 +27,11 @@ function listCodeBlocks(language: string): string[] {
 /** Runs a script in which `npx course` starts this build, and expects every command to succeed. */
 function run(script: string): void {
   const npx = `npx() { "${process.execPath}" "${builtFile('course.js')}" "\${@:2}"; }`;
-  const { PATH, XDG_DATA_HOME } = process.env;
+  const { XDG_DATA_HOME = '' } = process.env;
   const { status, stdout, stderr } = spawnSync('bash', ['-ec', `${npx}\n${script}`], {
     cwd: dir,
     encoding: 'utf8',
-    env: { PATH, XDG_DATA_HOME, HOME: dir },
+    env: createCleanEnvironment({ XDG_DATA_HOME, HOME: dir }),
   });
   expect(status, `${script}${stdout}${stderr}`).toBe(0);
 }

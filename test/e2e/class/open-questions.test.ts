@@ -8,7 +8,7 @@ import { Facts } from '../../../classroom/store/facts.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { createTempDir } from '../../../learner/testing/temporary-course.ts';
-import { reuseGradings } from './reuse-gradings.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 
 reuseGradings();
 

@@ -1,5 +1,6 @@
 // Checks that a learner grading locally and a teacher grading a class get identical results for the
 // same file.
+import { createCleanEnvironment } from '../../support/clean-environment.ts';
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -128,12 +129,11 @@ async function getSource(exercise: Exercise, kind: (typeof kinds)[number]): Prom
  * an error.
  */
 function runCourse(...args: string[]): Promise<string> {
-  const { PATH, HOME } = process.env;
   return new Promise((resolve, reject) => {
     execFile(
       process.execPath,
       [cliPath, ...args],
-      { env: { PATH, HOME }, maxBuffer: 1e8 },
+      { env: createCleanEnvironment(), maxBuffer: 1e8 },
       (error, out, err) => {
         if (error && error.code !== 1) reject(new Error(`course ${args.join(' ')}: ${err}`));
         else resolve(out);

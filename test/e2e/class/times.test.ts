@@ -7,7 +7,7 @@ import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.t
 import { unpack } from '../../../classroom/setup/unpack.ts';
 import { createRepository, git, writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { reuseGradings } from './reuse-gradings.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 
 reuseGradings();
 

@@ -9,7 +9,7 @@ import {
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { reuseGradings } from './reuse-gradings.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 
 reuseGradings();
 

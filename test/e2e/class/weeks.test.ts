@@ -12,7 +12,7 @@ import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { createTempDir } from '../../../learner/testing/temporary-course.ts';
-import { reuseGradings } from './reuse-gradings.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 
 reuseGradings();
 

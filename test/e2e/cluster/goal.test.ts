@@ -1,3 +1,4 @@
+import { seedVerdicts } from '../../support/seed-verdicts.ts';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -71,12 +72,12 @@ it('--leave removes the goal from the cluster but keeps it marked as reached', (
   expect(goal().out).toBe(before);
 });
 
-it("makes a built milestone's ending the next step when it starts, so nothing offers to replace it", () => {
+it("makes a built milestone's ending the next step when it starts, so nothing offers to replace it", async () => {
   const milestone = coursePath.later.find((each) => each.goal === 'florist')!;
-  for (const { answerKey, id, file } of readCatalog(courseRoot)) {
-    if (milestone.exercises.includes(id))
-      cpSync(join(answerKey, 'reference.ts'), join(workspace, file));
-  }
+  const exercises = readCatalog(courseRoot).filter(({ id }) => milestone.exercises.includes(id));
+  for (const { answerKey, file } of exercises)
+    cpSync(join(answerKey, 'reference.ts'), join(workspace, file));
+  await seedVerdicts(workspace, exercises);
   const readNext = () => JSON.parse(course(workspace, ['list', '--json']).out).nextStep;
   expect(readNext().kind).toBe('exercise');
   expect(goal('florist', '--no-wait').code).toBe(0);

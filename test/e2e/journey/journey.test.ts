@@ -1,17 +1,15 @@
 // Follows the manuals as a non-root user on each host profile, with the course installed from its
 // tarball. On Linux the hosts are emulated. On other platforms, or with JOURNEY=here, the test runs
 // directly on this machine.
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
-// Imported to ensure a fresh build.
-import '../../../grader/bundle/built-file.ts';
 import { installFromNpm } from '../../support/install-from-npm.ts';
 import { nightly } from '../../support/nightly.ts';
-import { parseNpmPackOutput } from '../../support/npm-pack.ts';
+import { packCourse } from '../../support/npm-pack.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 import { hasTmux, type Terminal } from '../../support/tmux.ts';
 import { emulateHost, type HostAccess } from './emulate-host.ts';
@@ -28,15 +26,6 @@ const localProfile = {
   has: () => true,
   alwaysRuns: true,
 } as Partial<HostProfile> as HostProfile;
-let tarball: string;
-
-  beforeAll(() => {
-    const dir = mkdtempSync(join(tmpdir(), 'course-journey-'));
-    const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', dir];
-    const [{ filename }] = parseNpmPackOutput(execFileSync('npm', pack, { cwd: root }).toString());
-    tarball = join(dir, filename);
-    return () => rmSync(dir, { recursive: true, force: true });
-  });
 
 describe.runIf(hasTmux() && (runsLocally || canEmulate())).each(runsLocally ? [localProfile] : hostProfiles)(
   'on $name',
@@ -100,7 +89,7 @@ function defineSteps(profile: HostProfile): void {
   beforeAll(async () => {
     folder = realpathSync(mkdtempSync(join(tmpdir(), 'course-computer-')));
     const access = await prepareHost(profile, folder);
-    if (access) host = await startHost(access, tarball);
+    if (access) host = await startHost(access, await packCourse());
   }, 900_000);
   afterAll(async () => {
     // An emulated host kills all its processes when it exits, but on this machine the cluster

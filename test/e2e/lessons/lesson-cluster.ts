@@ -1,3 +1,4 @@
+import { createCleanEnvironment } from '../../support/clean-environment.ts';
 import { execFileSync } from 'node:child_process';
 import {
   copyFileSync,
@@ -69,7 +70,7 @@ export class LessonCluster {
     (this.#user.uid ? copyFileSync : symlinkSync)(kubectl, join(binDir, 'kubectl'));
     if (!useBubblewrap) writeFileSync(join(binDir, 'bwrap'), blockedBwrapScript, { mode: 0o755 });
     const PATH = `${binDir}${delimiter}${process.env.PATH}`;
-    this.#environment = { PATH, HOME: this.#home, KUBECACHEDIR: join(this.#home, 'cache') };
+    this.#environment = createCleanEnvironment({ PATH, HOME: this.#home, KUBECACHEDIR: join(this.#home, 'cache') });
     this.#runCourse('init', 'my-cluster');
     const upOutput = this.#runCourse('cluster', 'up', ...(agrees ? ['--allow-unisolated'] : []));
     this.#addresses = [

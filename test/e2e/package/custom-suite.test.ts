@@ -8,7 +8,7 @@ import { writeFiles } from '../../../classroom/testing/write-archives.ts';
 // Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { parseNpmPackOutput } from '../../support/npm-pack.ts';
+import { packCourse } from '../../support/npm-pack.ts';
 
 const dir = mkdtempSync(join(tmpdir(), 'custom-suite-'));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
@@ -32,10 +32,8 @@ function run(program: string, args: readonly string[], cwd = dir): string {
   return execFileSync(program, args, { cwd, encoding: 'utf8', stdio: 'pipe' });
 }
 
-beforeAll(() => {
-  const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', dir];
-  const [{ filename }] = parseNpmPackOutput(run('npm', pack, courseRoot));
-  run('tar', ['-xzf', filename]);
+beforeAll(async () => {
+  run('tar', ['-xzf', await packCourse()]);
   symlinkSync(join(courseRoot, 'node_modules'), join(dir, 'package/node_modules'));
   writeFiles(dir, {
     'quiz.json': JSON.stringify({ exercises: ['start/warm-up'], answerKeys: 'keys' }),

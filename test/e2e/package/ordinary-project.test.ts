@@ -1,5 +1,6 @@
 // Uses a workspace with Node, npm, git and vitest. npm is offline and has an empty cache, so any
 // attempt to fetch the package named `course` fails the test.
+import { createCleanEnvironment } from '../../support/clean-environment.ts';
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,7 +19,7 @@ let workspace: string;
 
 /** Runs a shell command, which must succeed, and returns everything it printed. */
 function run(command: string, cwd = workspace): string {
-  const env = { PATH: process.env.PATH, HOME: home, NO_COLOR: '1', npm_config_offline: 'true' };
+  const env = createCleanEnvironment({ HOME: home, NO_COLOR: '1', npm_config_offline: 'true' });
   const { status, stdout, stderr } = spawnSync(command, {
     cwd,
     env,

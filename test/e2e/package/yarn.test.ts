@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import '../../../grader/bundle/built-file.ts';
 import { installFromNpm } from '../../support/install-from-npm.ts';
 import { nightly } from '../../support/nightly.ts';
-import { parseNpmPackOutput } from '../../support/npm-pack.ts';
+import { packCourse } from '../../support/npm-pack.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const solution = join(root, 'grader/answer-keys/start/warm-up/reference.ts');
@@ -31,18 +31,16 @@ function run(cwd: string, program: string, ...args: string[]): string {
 it(
   "under Yarn Plug'n'Play, grades an exercise, grades from the workspace, and grades a class",
   nightly,
-  ({ skip }) => {
+  async ({ skip }) => {
     const modules = installFromNpm(join(folder, 'yarn'), '@yarnpkg/cli-dist', '4.19.0');
     if (!modules) return skip();
-    const pack = ['pack', '--json', '--ignore-scripts', '--pack-destination', folder];
-    const [{ filename }] = parseNpmPackOutput(run(root, 'npm', ...pack));
     const home = join(folder, 'home');
     mkdirSync(home);
     writeFileSync(join(home, 'package.json'), '{ "private": true }');
     writeFileSync(join(home, 'yarn.lock'), '');
     const yarn = (...args: string[]) =>
       run(home, process.execPath, join(modules, '@yarnpkg/cli-dist/bin/yarn.js'), ...args);
-    yarn('add', join(folder, filename));
+    yarn('add', await packCourse());
     yarn('course', 'init');
 
     const workspace = join(home, 'my-cluster');

@@ -13,7 +13,7 @@ import {
 import { courseRoot } from '../../../grader/course-root.ts';
 import { createTempDir } from '../../support/create-temp-dir.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
-import { reuseGradings } from '../class/reuse-gradings.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 
 reuseGradings();
 

@@ -7,7 +7,7 @@ import { createTempDir } from '../../../../learner/testing/temporary-course.ts';
 import { seededRandom } from '../../../../libraries/kit/random.ts';
 import { nightly } from '../../../support/nightly.ts';
 import { listSeeds } from '../../../support/seeds.ts';
-import { reuseGradings } from '../reuse-gradings.ts';
+import { reuseGradings } from '../../../../classroom/testing/reuse-gradings.ts';
 import { Desk } from './desk.ts';
 import {
   type EventName,

@@ -7,7 +7,7 @@ import { createTempDir } from '../../../../learner/testing/temporary-course.ts';
 import { seededRandom } from '../../../../libraries/kit/random.ts';
 import { splitCases } from '../../../support/nightly.ts';
 import { listSeeds } from '../../../support/seeds.ts';
-import { reuseGradings } from '../reuse-gradings.ts';
+import { reuseGradings } from '../../../../classroom/testing/reuse-gradings.ts';
 import type { Assistant } from './assistant.ts';
 import { Computer } from './computer.ts';
 import {
