@@ -19,6 +19,7 @@ export default {
     'grader/answer-keys/*/*/accepted/*.ts',
     'scripts/*.{ts,mjs}',
     'test/support/fresh-build.ts',
+    'test/run/*.ts',
     'test/oracle/main.ts',
     'test/possible-input/setup.ts',
     'cluster/kubernetes/apiserver/admission/testing/record.ts',

@@ -105,7 +105,10 @@ export default defineConfig({
       }),
       defineProject('integration', [integrationTests]),
       defineProject('isolated', [isolatedTests], { isolate: true }),
-      defineProject('e2e', ['test/e2e/**/*.test.ts'], { exclude: [siteTests], maxConcurrency: 7 }),
+      defineProject('e2e', ['test/e2e/**/*.test.ts'], {
+        exclude: [siteTests, isolatedTests],
+        maxConcurrency: 7,
+      }),
       defineSiteProject('e2e-site', 'chromium'),
       defineSiteProject('browser-firefox', 'firefox'),
       defineSiteProject('browser-webkit', 'webkit'),

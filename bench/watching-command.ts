@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
-import { readNextChunk } from '../test/support/read-next-chunk.ts';
 import type { Cgroup } from '../test/support/cgroup.ts';
+import { readNextChunk } from '../test/support/read-next-chunk.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
 
 /** A command that uses less CPU time than this between two polls counts as idle. */

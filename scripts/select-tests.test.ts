@@ -26,9 +26,12 @@ it.each([
   ['bin/commands/cluster/down.ts', 'test/e2e/cluster/down.'],
   ['cluster/runtime/shim/shim.ts', 'test/e2e/conformance.'],
   ['classroom/merge/class-merge.ts', 'test/e2e/class/'],
-  ['grader/answer-keys/etcd/watch/reference.ts', 'grader/answer-keys/etcd/watch/etcd.integration.test.ts'],
-  ['grader/sandbox/command.ts', 'grader/sandbox/process-tree.test.ts'],
-  ['grader/sandbox/removed/file.ts', 'grader/sandbox/process-tree.test.ts'],
+  [
+    'grader/answer-keys/etcd/watch/reference.ts',
+    'grader/answer-keys/etcd/watch/etcd.integration.test.ts',
+  ],
+  ['grader/sandbox/command.ts', 'grader/sandbox/process-tree.integration.test.ts'],
+  ['grader/sandbox/removed/file.ts', 'grader/sandbox/process-tree.integration.test.ts'],
   ['learner/README.md', 'test/docs.'],
 ])('a change to %s selects %s', (path, file) => {
   expect(selectTests([path]).tests).toContain(file);

@@ -13,7 +13,9 @@ if (names.length > 0 && !process.exitCode) {
 }
 
 async function listChangedPaths(): Promise<string[]> {
-  const diff = await execa({ reject: false })`git diff -z --name-only --no-renames --merge-base ${base} --`;
+  const diff = await execa({
+    reject: false,
+  })`git diff -z --name-only --no-renames --merge-base ${base} --`;
   if (diff.failed) {
     console.error(`Can't compare with "${base}": ${diff.stderr || diff.shortMessage}`);
     console.error('Name the commit that your change starts from: npm run test:changed -- main');

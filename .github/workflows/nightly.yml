@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        shard: [1, 2, 3, 4, 5, 6, 7, 8]
+        shard: [1, 2, 3, 4]
     runs-on: ubuntu-24.04
     timeout-minutes: 300
     steps:
@@ -23,4 +23,4 @@ jobs:
       - uses: ./.github/actions/prepare-runner
       - run: npm ci
       # As root, because some tests try what the sandbox does for root.
-      - run: sudo --preserve-env=CI,FAIL_ON_SKIP,GITHUB_REF_TYPE env "PATH=$PATH" npm run test:all -- --shard=${{ matrix.shard }}/8
+      - run: sudo --preserve-env=CI,FAIL_ON_SKIP,GITHUB_REF_TYPE env "PATH=$PATH" npm run test:all -- --shard=${{ matrix.shard }}/4

@@ -21,7 +21,7 @@ jobs:
       - run: npm ci
       # A release has already run these tests.
       - if: github.event_name == 'workflow_dispatch'
-        run: npm test test/e2e/site/journey.test.ts test/e2e/site/install.test.ts
+        run: npx vitest run --project=e2e-site site/journey site/install
       - run: npm run site
       - uses: actions/upload-pages-artifact@v5
         with:

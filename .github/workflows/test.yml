@@ -13,8 +13,8 @@ env:
   FAIL_ON_SKIP: 1
 
 jobs:
-  # `npm test` and `npm run test:e2e`, with the programs that they need. If one shard fails, for
-  # example on a lint error, the others are canceled.
+  # `npm test`, `npm run check` and `npm run test:e2e`, with the programs that they need. If one shard
+  # fails, for example on a lint error, the others are canceled.
   ci:
     strategy:
       matrix:
@@ -26,12 +26,9 @@ jobs:
       - uses: ./.github/actions/prepare-runner
       - run: sudo --preserve-env=CI,FAIL_ON_SKIP,GITHUB_REF_TYPE env "PATH=$PATH" bash .ci/run ${{ matrix.shard }}/4
 
-  # The tests of whatever a pull request touches, including their nightly cases.
+  # Adds the nightly cases of the exercises, goals and lessons that a pull request changes.
   changed:
     if: github.event_name == 'pull_request'
-    strategy:
-      matrix:
-        shard: [1, 2, 3, 4]
     runs-on: ubuntu-24.04
     timeout-minutes: 300
     steps:
@@ -41,7 +38,7 @@ jobs:
       - uses: ./.github/actions/prepare-runner
       - run: npm ci
       # Git trusts the runner's checkout under sudo, which tells it who the original user is.
-      - run: sudo --preserve-env=CI,FAIL_ON_SKIP,GITHUB_REF_TYPE env "PATH=$PATH" npm run test:changed -- --wide "origin/$GITHUB_BASE_REF" --shard=${{ matrix.shard }}/4
+      - run: sudo --preserve-env=CI,FAIL_ON_SKIP,GITHUB_REF_TYPE env "PATH=$PATH" npm run test:changed -- "origin/$GITHUB_BASE_REF"
 
   # The learner and teacher journeys with the installed package, on stock systems.
   journey:
@@ -62,7 +59,7 @@ jobs:
       - if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install -y tmux
       - run: npm ci
-      - run: npm test test/e2e/journey
+      - run: npx vitest run test/e2e/journey
         env:
           JOURNEY: here
 

@@ -79,7 +79,8 @@ describe.runIf(process.platform === 'linux')('explains why grading fails when', 
     () => {
       const program = builtFile('course.js');
       const user = ['--reuid=60123', '--regid=60123', '--clear-groups'];
-      const command = ['prlimit', '--nproc=13', process.execPath, program, 'doctor'];
+      // The course's own threads reach this limit. With a few more, a sandbox would race them.
+      const command = ['prlimit', '--nproc=9', process.execPath, program, 'doctor'];
       const out = execFileSync(findOnPath('setpriv')!, [...user, ...command], {
         cwd: folder,
         encoding: 'utf8',

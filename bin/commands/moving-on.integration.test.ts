@@ -1,4 +1,3 @@
-import { seedVerdicts } from '../../test/support/seed-verdicts.ts';
 import { appendFileSync, copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
@@ -6,6 +5,7 @@ import type { SceneEvent } from '../../cluster/index.ts';
 import { readCatalog, readHints, secretFiles } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { createTempDir } from '../../learner/testing/temporary-course.ts';
+import { seedVerdicts } from '../../test/support/seed-verdicts.ts';
 import { course } from '../testing/course-process.ts';
 
 const catalog = readCatalog(courseRoot);

@@ -1,3 +1,5 @@
+// esbuild keeps the directory in which it was loaded, so a command must not be the first to load it.
+import 'esbuild';
 import { vi } from 'vitest';
 import { createCleanEnvironment } from '../../test/support/clean-environment.ts';
 import { setMessages } from '../../text/messages.ts';

@@ -7,9 +7,9 @@ import {
   type StoryWeek,
 } from '../../classroom/authors/testing/play-story.ts';
 import type { Gradebook } from '../../classroom/gradebook/gradebook.ts';
-import { GradingProcess } from '../../classroom/grading/grading-process.ts';
 import type { TryResult } from '../../classroom/store/job-queue.ts';
 import { type FakeFile, parseTeams } from '../../classroom/testing/fake-teams.ts';
+import { interceptGradings } from '../../classroom/testing/reuse-gradings.ts';
 import { createRepository, writeFiles, writeZip } from '../../classroom/testing/write-archives.ts';
 import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { withClass } from '../commands/class/change-class.ts';
@@ -39,18 +39,17 @@ export function createSolution(points: number, label: string): string {
  * result of the right shape. Any other file is graded as usual.
  */
 export function fakeGradings(): void {
-  const { grade } = GradingProcess.prototype;
   let first: Promise<TryResult> | undefined;
-  GradingProcess.prototype.grade = async function (request) {
+  interceptGradings(async (request, grade) => {
     const text = readFileSync(join(request.root, request.file), 'utf8');
     const [, points] = /This earns (\d+)\./.exec(text) ?? [];
-    if (points === undefined) return grade.call(this, request);
-    first ??= grade.call(this, request);
+    if (points === undefined) return grade();
+    first ??= grade();
     const result = await first;
     return 'record' in result
       ? { record: { ...result.record, points: Number(points) * 10 } }
       : result;
-  };
+  });
 }
 
 /** A teacher's folder with a roster, a download and a week's results, and the real commands. */

@@ -1,5 +1,6 @@
 // Simulated learners use the real course on two computers. The test keeps its own notes on what each
 // one did, and checks the promises of the manual against those, without repeating the code's rules.
+
 import { expect, it } from 'vitest';
 import { courseRoot, plainPaint } from '../../grader/index.ts';
 import {
@@ -35,6 +36,7 @@ import { dateChoices, diffProgress, mergeProgress } from '../../learner/progress
 import { serializeSharedProgress } from '../../learner/progress/progress-format.ts';
 import { seededRandom } from '../../libraries/kit/random.ts';
 import { formatRecap, LearnerContext } from '../../presenter/index.ts';
+import { nightlyUnless } from '../../test/support/nightly.ts';
 import { describePassedOver, worksInBrowser } from '../../web/frame/site-steps.ts';
 import { findNextRoute, listRoutes } from '../../web/workbench/routes.ts';
 import { formatOutline } from '../commands/format-outline.ts';
@@ -54,6 +56,8 @@ const later = listLaterMilestones(outline);
 const routes = listRoutes(outline);
 const seeds = Array.from({ length: 40 }, (_, seed) => seed);
 
+/** A higher seed plays a longer history, so the sample is spread over all of them. */
+const tierOf = (seed: number) => nightlyUnless(seed % 3 === 0);
 const name = (step: StepRef | undefined): string | undefined => step && `${step.kind} ${step.id}`;
 
 /** One learner's notes, which the course never sees, and the progress on each of their computers. */
@@ -184,52 +188,53 @@ function walkToProject(learner: Learner): Learner {
   return learner;
 }
 
-it.each(seeds)('every front end names the same next step, seed %i', async (seed) => {
-  const learner = seed % 8 === 1 ? walkToProject(simulate(seed)) : simulate(seed);
-  const progress = setPlace(learner.progress, { screen: 'home', id: null });
-  const json = outlineToJson(outline, progress) as { next: string; nextStep: StepRef };
-  const step = nextStep(outline, progress)!;
-  const title = formatStepTitle(step);
-  expect(json.nextStep).toEqual({ kind: step.kind, id: step.id });
-  if (isItem(step)) expect(json.next).toBe(step.id);
-  expect(getNextTitle(outline, progress)).toBe(title);
-  expect(formatRecap(outline, progress).at(-1)).toBe(`Next: ${title}`);
-  for (const showAll of [true, false]) {
-    const marked = formatOutline(outline, progress, showAll, plainPaint).match(
-      /^(. )?> .*|^Next: .*/gm,
-    );
-    expect(marked).not.toBeNull();
-    for (const line of marked!) expect(line).toContain(isItem(step) ? step.id : title);
-  }
+for (const seed of seeds)
+  it(`every front end names the same next step, seed ${seed}`, tierOf(seed), async () => {
+    const learner = seed % 8 === 1 ? walkToProject(simulate(seed)) : simulate(seed);
+    const progress = setPlace(learner.progress, { screen: 'home', id: null });
+    const json = outlineToJson(outline, progress) as { next: string; nextStep: StepRef };
+    const step = nextStep(outline, progress)!;
+    const title = formatStepTitle(step);
+    expect(json.nextStep).toEqual({ kind: step.kind, id: step.id });
+    if (isItem(step)) expect(json.next).toBe(step.id);
+    expect(getNextTitle(outline, progress)).toBe(title);
+    expect(formatRecap(outline, progress).at(-1)).toBe(`Next: ${title}`);
+    for (const showAll of [true, false]) {
+      const marked = formatOutline(outline, progress, showAll, plainPaint).match(
+        /^(. )?> .*|^Next: .*/gm,
+      );
+      expect(marked).not.toBeNull();
+      for (const line of marked!) expect(line).toContain(isItem(step) ? step.id : title);
+    }
 
-  const elsewhere = items.find((item) => item.kind === 'lesson' && name(item) !== name(step))!;
-  const page = routes.find((route) => name(route) === name(elsewhere))!;
-  const { to, route } = findNextRoute(page, outline, progress);
-  if (step.kind === 'goal' || name(step) === 'exercise apiserver/authentication')
-    expect(describePassedOver(outline, progress, to)).toContain(title);
-  else if (isItem(step) || step.kind === 'checkpoint') expect(name(route)).toBe(name(step));
-  else expect(route?.hash).toBe(step.kind === 'finale' ? 'finale' : 'milestones');
+    const elsewhere = items.find((item) => item.kind === 'lesson' && name(item) !== name(step))!;
+    const page = routes.find((route) => name(route) === name(elsewhere))!;
+    const { to, route } = findNextRoute(page, outline, progress);
+    if (step.kind === 'goal' || name(step) === 'exercise apiserver/authentication')
+      expect(describePassedOver(outline, progress, to)).toContain(title);
+    else if (isItem(step) || step.kind === 'checkpoint') expect(name(route)).toBe(name(step));
+    else expect(route?.hash).toBe(step.kind === 'finale' ? 'finale' : 'milestones');
 
-  const screen = {
-    lesson: { kind: 'lesson', id: step.id },
-    exercise: { kind: 'exercise', id: step.id },
-    checkpoint: { kind: 'checkpoint', milestone: { id: step.id } },
-    milestone: { kind: 'home', selected: { kind: 'milestone', id: step.id } },
-    goal: { kind: 'goal', goal: { name: step.id } },
-    finale: { kind: 'scene', id: 'finale' },
-  }[step.kind];
-  const inLesson = setPlace(progress, { screen: 'lesson', id: 'course/typescript' });
-  const afterBreak = { progress, now: Date.UTC(2030) };
-  for (const start of [
-    { progress: inLesson },
-    afterBreak,
-    ...(step.kind === 'milestone' ? [] : [{ progress }]),
-  ]) {
-    const app = renderApp({ outline, real: { content }, now: 0, ...start });
-    await app.pressSlowly(']');
-    expect(frontScreen(app.session.current())).toMatchObject(screen);
-  }
-});
+    const screen = {
+      lesson: { kind: 'lesson', id: step.id },
+      exercise: { kind: 'exercise', id: step.id },
+      checkpoint: { kind: 'checkpoint', milestone: { id: step.id } },
+      milestone: { kind: 'home', selected: { kind: 'milestone', id: step.id } },
+      goal: { kind: 'goal', goal: { name: step.id } },
+      finale: { kind: 'scene', id: 'finale' },
+    }[step.kind];
+    const inLesson = setPlace(progress, { screen: 'lesson', id: 'course/typescript' });
+    const afterBreak = { progress, now: Date.UTC(2030) };
+    for (const start of [
+      { progress: inLesson },
+      afterBreak,
+      ...(step.kind === 'milestone' ? [] : [{ progress }]),
+    ]) {
+      const app = renderApp({ outline, real: { content }, now: 0, ...start });
+      await app.pressSlowly(']');
+      expect(frontScreen(app.session.current())).toMatchObject(screen);
+    }
+  });
 
 /** Follows Next, skipping now and then, until it only repeats skipped exercises. */
 function followNext(learner: Learner, canOffer?: StepFilter): void {

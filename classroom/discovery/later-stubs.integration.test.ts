@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { runCourseInProcess } from '../../bin/testing/run-course-in-process.ts';
 import { CourseClass } from '../class.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
+import { reuseGradings } from '../testing/reuse-gradings.ts';
 import {
   catalog,
   clone,
@@ -13,6 +14,8 @@ import {
   setUpRepository,
 } from '../testing/student-repository.ts';
 import { type Files, writeFiles } from '../testing/write-archives.ts';
+
+reuseGradings();
 
 setUpRepository();
 

@@ -2,7 +2,10 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { runCourseInProcess } from '../../bin/testing/run-course-in-process.ts';
 import { createTempDir } from '../../test/support/create-temp-dir.ts';
+import { reuseGradings } from '../testing/reuse-gradings.ts';
 import { writeFiles } from '../testing/write-archives.ts';
+
+reuseGradings();
 
 const code = 'export function chooseNode() {\n  return null;\n}\n';
 const assignment = JSON.stringify({

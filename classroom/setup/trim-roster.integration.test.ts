@@ -8,9 +8,12 @@ import { courseRoot } from '../../grader/course-root.ts';
 import { CourseClass } from '../class.ts';
 import { prepareRun } from '../lazy.ts';
 import { buildWorkbook, style, textCell, worksheet } from '../tables/testing/build-workbook.ts';
+import { reuseGradings } from '../testing/reuse-gradings.ts';
 import { writeFiles, writeZip } from '../testing/write-archives.ts';
 import { readWeekInputs } from './graded-inputs.ts';
 import type { RunRequest } from './run-request.ts';
+
+reuseGradings();
 
 const catalog = readCatalog(courseRoot);
 const rules = {

@@ -32,17 +32,13 @@ it('keeps showing every translated text, as stale, after a typo is fixed in the 
 });
 
 // These run nightly, so that contributors don't need to know Chinese.
-it.for(['lessons', 'exercises', 'cluster/goals'])(
-  'translates every text in %s',
-  nightly,
-  (dir) => {
-    const translations = readdirSync(join(courseRoot, dir), { recursive: true, encoding: 'utf8' })
-      .filter((path) => /\b(en|brief|hints|guide|goal)\.md$/.test(path))
-      .map((path) => path.replace(/(en\.)?md$/, 'zh-CN.md'));
-    expect(translations).not.toEqual([]);
-    expect(translations.filter((path) => !existsSync(join(courseRoot, dir, path)))).toEqual([]);
-  },
-);
+it.for(['lessons', 'exercises', 'cluster/goals'])('translates every text in %s', nightly, (dir) => {
+  const translations = readdirSync(join(courseRoot, dir), { recursive: true, encoding: 'utf8' })
+    .filter((path) => /\b(en|brief|hints|guide|goal)\.md$/.test(path))
+    .map((path) => path.replace(/(en\.)?md$/, 'zh-CN.md'));
+  expect(translations).not.toEqual([]);
+  expect(translations.filter((path) => !existsSync(join(courseRoot, dir, path)))).toEqual([]);
+});
 
 it('translates every message', nightly, () => {
   expect(findMissingMessages(courseRoot, 'zh-CN')).toEqual([]);

@@ -81,7 +81,10 @@ describe('Grader.grade', () => {
   });
 
   it('generates the random input from the requested seed', async () => {
-    workspace.write(notebook.file, referenceWith(decipher, `${decipher}\nconsole.log(text, shift);`));
+    workspace.write(
+      notebook.file,
+      referenceWith(decipher, `${decipher}\nconsole.log(text, shift);`),
+    );
     const listInputs = async (seed: number) => {
       const request = { exercise: notebook, root: workspace.root, owner: 'the author', seed };
       const record = await grader.grade(request);

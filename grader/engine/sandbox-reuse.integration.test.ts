@@ -1,15 +1,12 @@
 // One learner's files can run one after another in the same sandbox, each in its own realm. No file
 // may change another's verdict.
-import { nightly } from '../../test/support/nightly.ts';
+
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type Exercise, readCatalog } from '../../exercises/catalog.ts';
+import { nightly } from '../../test/support/nightly.ts';
 import { courseRoot } from '../course-root.ts';
 import { notebook, readReferenceSource } from './testing/exercises.ts';
-import {
-  expectSameVerdicts,
-  listShuffledSolutions,
-  openGraders,
-} from './testing/sandbox-reuse.ts';
+import { expectSameVerdicts, listShuffledSolutions, openGraders } from './testing/sandbox-reuse.ts';
 
 const catalog = readCatalog(courseRoot);
 const gradeSolution = openGraders();
@@ -76,6 +73,9 @@ it('two exercises get the same verdicts in a shared sandbox as in fresh ones, in
   await expectSameVerdicts(gradeSolution, await listShuffledSolutions(exercises, 2));
 });
 
-it('every exercise gets the same verdicts in a shared sandbox as in fresh ones', { ...nightly, timeout: 3_600_000 }, async () => {
+it('every exercise gets the same verdicts in a shared sandbox as in fresh ones', {
+  ...nightly,
+  timeout: 3_600_000,
+}, async () => {
   await expectSameVerdicts(gradeSolution, await listShuffledSolutions(catalog, 1));
 });

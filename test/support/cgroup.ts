@@ -1,7 +1,15 @@
 // CPU time comes from cgroups because getrusage (and so Node's resourceUsage and /usr/bin/time)
 // misses a daemon, and a child whose parent was killed before reaping it, which is how a sandbox
 // exits.
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmdirSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { sleep } from '../../platform/sleep.ts';
 
@@ -25,7 +33,11 @@ export class Cgroup {
     } catch {
       return null;
     }
-    return new Cgroup(folder);
+    const group = new Cgroup(folder);
+    // Some systems let us create a cgroup, but not move a process into it.
+    if (spawnSync(...group.wrapCommand('true', [])).status === 0) return group;
+    rmdirSync(folder);
+    return null;
   }
 
   /** Returns the cgroups that this process, or a child of it, has opened for `owner`. */

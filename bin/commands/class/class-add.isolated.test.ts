@@ -1,7 +1,17 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import {
+  afterAll,
+  afterEach,
+  beforeAll,
+  beforeEach,
+  describe,
+  expect,
+  it,
+  onTestFinished,
+  vi,
+} from 'vitest';
 import { GradingProcess } from '../../../classroom/grading/grading-process.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/index.ts';
@@ -71,6 +81,8 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   folder = mkdtempSync(join(root, 'test '));
+  // A class reads the weeks beside it, so those of earlier tests would slow it down.
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   cpSync(join(root, 'graded'), folder, { recursive: true, preserveTimestamps: true });
 });
 afterEach(() => {

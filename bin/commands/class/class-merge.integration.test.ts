@@ -10,17 +10,20 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { AdjustmentLog, adjustmentTables } from '../../../classroom/store/adjustment-log.ts';
 import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
+
+reuseGradings();
 
 const exercise = 'start/warm-up';
 const code = (result: string, head = '') =>
@@ -74,6 +77,8 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   folder = mkdtempSync(join(root, 'test '));
+  // A class reads the weeks beside it, so those of earlier tests would slow it down.
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   copy('../graded', '.');
   copy('teacher', 'kim');
 });

@@ -6,10 +6,10 @@ import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 

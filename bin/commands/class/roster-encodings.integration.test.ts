@@ -2,12 +2,15 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import iconv from 'iconv-lite';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { defineSample } from '../../../test/support/nightly.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
+
+reuseGradings();
 
 const exercise = 'start/warm-up';
 const solution = readFileSync(

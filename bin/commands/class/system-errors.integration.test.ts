@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { OpenedClass } from '../../../classroom/opened-class.ts';
 import { Facts } from '../../../classroom/store/facts.ts';
 import { writeFiles } from '../../../classroom/testing/write-archives.ts';
@@ -26,6 +26,8 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   folder = mkdtempSync(join(root, 'test '));
+  // A class reads the weeks beside it, so those of earlier tests would slow it down.
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   cpSync(join(root, 'graded'), folder, { recursive: true });
 });
 afterEach(() => {

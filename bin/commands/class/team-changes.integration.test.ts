@@ -1,9 +1,19 @@
 import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
+import {
+  afterAll,
+  afterEach,
+  beforeAll,
+  beforeEach,
+  describe,
+  expect,
+  it,
+  onTestFinished,
+  vi,
+} from 'vitest';
 import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
+import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
 
@@ -69,6 +79,8 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   folder = mkdtempSync(join(root, 'test '));
+  // A class reads the weeks beside it, so those of earlier tests would slow it down.
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   cpSync(join(root, 'graded'), folder, { recursive: true });
 });
 afterEach(() => vi.unstubAllEnvs());

@@ -1,11 +1,15 @@
 // One roster serves the whole term, so its cells and students may be meant for another week.
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
+
+reuseGradings();
 
 const solution = readFileSync(
   join(courseRoot, 'grader/answer-keys/start/warm-up/reference.ts'),

@@ -11,11 +11,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { seededRandom } from 'course/kit';
 import { afterAll, expect } from 'vitest';
-import {
-  type Exercise,
-  publicFiles,
-  secretFiles,
-} from '../../../exercises/catalog.ts';
+import { type Exercise, publicFiles, secretFiles } from '../../../exercises/catalog.ts';
 import { Grader } from '../grader.ts';
 import { applyMutant, readKillableMutants, readReferenceSource } from './exercises.ts';
 

@@ -1,8 +1,8 @@
-import { createCleanEnvironment } from '../../support/clean-environment.ts';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { listDescendants } from '../../../grader/sandbox/process-tree.ts';
 import type { Random } from '../../../libraries/kit/random.ts';
+import { createCleanEnvironment } from '../../support/clean-environment.ts';
 
 /** A finished command's exit code and output. */
 export interface ExitResult {

@@ -10,9 +10,9 @@ import {
   downloadWriters,
   type Person,
 } from '../../../classroom/testing/fake-downloads.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { getSandboxReport } from '../../../grader/index.ts';
-import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 
 reuseGradings();
 

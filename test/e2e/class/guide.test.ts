@@ -1,5 +1,5 @@
 // Follows docs/teaching.md in an empty directory, taking the roster and each command from the page.
-import { createCleanEnvironment } from '../../support/clean-environment.ts';
+
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,6 +8,7 @@ import { afterAll, expect, it } from 'vitest';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { getSandboxReport } from '../../../grader/index.ts';
+import { createCleanEnvironment } from '../../support/clean-environment.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 
 const hasBubblewrap = (await getSandboxReport()).strength === 'bubblewrap';

@@ -5,10 +5,10 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { readClass } from '../../../bin/commands/class/change-class.ts';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
 import { Facts } from '../../../classroom/store/facts.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { createTempDir } from '../../../learner/testing/temporary-course.ts';
-import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 
 reuseGradings();
 

@@ -1,6 +1,6 @@
 // Checks that a learner grading locally and a teacher grading a class get identical results for the
 // same file.
-import { createCleanEnvironment } from '../../support/clean-environment.ts';
+
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,6 +18,7 @@ import {
 } from '../../../grader/engine/testing/exercises.ts';
 import { getSandboxReport, type ResultRecord } from '../../../grader/index.ts';
 import { getGroupRows } from '../../../grader/report/graded-exercise.ts';
+import { createCleanEnvironment } from '../../support/clean-environment.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 
 const cliPath = builtFile('course.js');

@@ -13,9 +13,9 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { writeFiles, writeTarGz, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 
 reuseGradings();
 

@@ -7,9 +7,9 @@ import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 
 reuseGradings();
 

@@ -8,11 +8,11 @@ import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { createTempDir } from '../../../learner/testing/temporary-course.ts';
-import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 
 reuseGradings();
 

@@ -1,4 +1,3 @@
-import { seedVerdicts } from '../../support/seed-verdicts.ts';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,6 +7,7 @@ import { ClientProgram } from '../../../cluster/servers/http/testing/client-prog
 import { coursePath, readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { findClients, newest } from '../../support/clients/find-clients.ts';
+import { seedVerdicts } from '../../support/seed-verdicts.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'course-goal-'));
 const workspace = join(folder, 'my-cluster');

@@ -27,10 +27,9 @@ const localProfile = {
   alwaysRuns: true,
 } as Partial<HostProfile> as HostProfile;
 
-describe.runIf(hasTmux() && (runsLocally || canEmulate())).each(runsLocally ? [localProfile] : hostProfiles)(
-  'on $name',
-  defineSteps,
-);
+describe
+  .runIf(hasTmux() && (runsLocally || canEmulate()))
+  .each(runsLocally ? [localProfile] : hostProfiles)('on $name', defineSteps);
 
 function canEmulate(): boolean {
   const probe = 'ip link set lo up && bwrap --unshare-user --ro-bind / / true';

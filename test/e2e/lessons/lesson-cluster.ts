@@ -1,4 +1,3 @@
-import { createCleanEnvironment } from '../../support/clean-environment.ts';
 import { execFileSync } from 'node:child_process';
 import {
   copyFileSync,
@@ -15,6 +14,7 @@ import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { planAddresses } from '../../../cluster/kubernetes/live/addresses.ts';
 import type { TryStep } from '../../../content/lesson.ts';
+import { createCleanEnvironment } from '../../support/clean-environment.ts';
 import { reserveNetwork } from '../../support/own-network.ts';
 import { cliPath, LessonCommand, type User } from './lesson-command.ts';
 
@@ -70,7 +70,11 @@ export class LessonCluster {
     (this.#user.uid ? copyFileSync : symlinkSync)(kubectl, join(binDir, 'kubectl'));
     if (!useBubblewrap) writeFileSync(join(binDir, 'bwrap'), blockedBwrapScript, { mode: 0o755 });
     const PATH = `${binDir}${delimiter}${process.env.PATH}`;
-    this.#environment = createCleanEnvironment({ PATH, HOME: this.#home, KUBECACHEDIR: join(this.#home, 'cache') });
+    this.#environment = createCleanEnvironment({
+      PATH,
+      HOME: this.#home,
+      KUBECACHEDIR: join(this.#home, 'cache'),
+    });
     this.#runCourse('init', 'my-cluster');
     const upOutput = this.#runCourse('cluster', 'up', ...(agrees ? ['--allow-unisolated'] : []));
     this.#addresses = [

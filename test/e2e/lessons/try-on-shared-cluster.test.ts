@@ -36,20 +36,20 @@ const tierOf = defineSample(
 );
 
 // The lessons share one cluster, as a reader's do.
-  describe('commands print what the lesson says', () => {
-    let cluster: LessonCluster | undefined;
-    const closeCluster = () => {
-      cluster?.close();
-      cluster = undefined;
-    };
-    afterAll(closeCluster);
+describe('commands print what the lesson says', () => {
+  let cluster: LessonCluster | undefined;
+  const closeCluster = () => {
+    cluster?.close();
+    cluster = undefined;
+  };
+  afterAll(closeCluster);
 
-    for (const lesson of lessonsToTry)
-      it.runIf(canTry(lesson))(lesson.id, tierOf(lesson.id), async ({ onTestFailed }) => {
-        // A lesson that stops halfway may leave the cluster broken.
-        onTestFailed(closeCluster);
-        cluster ??= new LessonCluster(kubectl);
-        for (const steps of lesson.fences) expect(await cluster.runSteps(steps)).toBeNull();
-        expect(await cluster.reset()).toBeNull();
-      });
-  });
+  for (const lesson of lessonsToTry)
+    it.runIf(canTry(lesson))(lesson.id, tierOf(lesson.id), async ({ onTestFailed }) => {
+      // A lesson that stops halfway may leave the cluster broken.
+      onTestFailed(closeCluster);
+      cluster ??= new LessonCluster(kubectl);
+      for (const steps of lesson.fences) expect(await cluster.runSteps(steps)).toBeNull();
+      expect(await cluster.reset()).toBeNull();
+    });
+});

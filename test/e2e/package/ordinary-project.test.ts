@@ -1,6 +1,6 @@
 // Uses a workspace with Node, npm, git and vitest. npm is offline and has an empty cache, so any
 // attempt to fetch the package named `course` fails the test.
-import { createCleanEnvironment } from '../../support/clean-environment.ts';
+
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,6 +10,7 @@ import { portableExpressions } from '../../../grader/boundary/realm/testing/buil
 import { builtFile } from '../../../grader/bundle/built-file.ts';
 import { courseRoot, courseVersion } from '../../../grader/index.ts';
 import { createTempDir, write } from '../../../learner/testing/temporary-course.ts';
+import { createCleanEnvironment } from '../../support/clean-environment.ts';
 
 const course = `node "${builtFile('course.js')}"`;
 const importKit = `node --input-type=module -e "import { seededRandom } from 'course/kit'"`;

@@ -10,10 +10,10 @@ import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
+import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { createTempDir } from '../../support/create-temp-dir.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
-import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 
 reuseGradings();
 

@@ -11,13 +11,11 @@ import {
   sanitizeSceneEvent,
 } from '../../../presenter/index.ts';
 import { nightly } from '../../support/nightly.ts';
-import { chromium } from './browsers/chromium.ts';
 import { describeBrowser } from './browsers/describe-browser.ts';
 import {
   catalog,
   findExercise,
   importKit,
-  smokeTestIds,
   warmUp,
   warmUpWith,
   writeWorkspace,
@@ -25,7 +23,6 @@ import {
 import { openProbe, type Probe } from './probe.ts';
 
 describeBrowser((kind, binary) => {
-  const ids = kind === chromium ? catalog.map(({ id }) => id) : smokeTestIds;
   let probe: Probe;
 
   const call: Probe['call'] = (...args) => probe.call(...args);
@@ -64,7 +61,7 @@ describeBrowser((kind, binary) => {
       expect(JSON.stringify(events)).not.toMatch(/\breal\b/);
     });
 
-  for (const { id, name, write, ends } of unfinishedFiles.filter(({ id }) => ids.includes(id))) {
+  for (const { id, name, write, ends } of unfinishedFiles) {
     const tier = id === 'controllers/replicaset' && name === 'step 1' ? {} : nightly;
     it(`plays the scene ${id} with ${name}`, tier, async () => {
       const files = { [findExercise(id).file]: await write(id) };

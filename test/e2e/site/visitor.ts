@@ -36,7 +36,13 @@ export class Visitor {
   /** Like `reload`, but a page with unsaved work opens a `beforeunload` dialog. */
   async reloadNow(): Promise<void> {
     // A browser doesn't reload if only the fragment differs.
-    if (this.address.includes('#')) await this.tab.goTo('about:blank');
+    if (this.address.includes('#')) {
+      await this.tab.goTo('about:blank');
+      // Chromium may never respond to a navigation that interrupts this one.
+      const expectBlank = async () =>
+        expect(await this.tab.evaluate('location.href')).toBe('about:blank');
+      await vi.waitFor(expectBlank, pollOptions);
+    }
     await this.tab.goTo(this.address);
   }
 

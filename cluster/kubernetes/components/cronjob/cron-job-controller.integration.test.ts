@@ -198,5 +198,11 @@ describe('CronJobController', async () => {
     const { cluster, jobs } = setUp({ suspend: true });
     cluster.advance(130);
     expect(jobs()).toEqual([]);
+    // Nothing requeues a suspended CronJob, but an edit makes the controller look at it again.
+    const cronJob = cluster.you.list('cronjobs').items[0]!;
+    const metadata = { ...cronJob.metadata, labels: { edited: 'yes' } };
+    cluster.you.update('cronjobs', { ...cronJob, metadata });
+    cluster.advance(2);
+    expect(jobs()).toEqual([]);
   });
 });

@@ -86,7 +86,7 @@ it.each([
 ])('deletes only the objects of a collection that match %s', (selector, remaining) => {
   test.you.create('configmaps', { metadata: { name: 'b' } });
   expect(api.request('DELETE', `${configMaps}?${selector}`).code).toBe(200);
-  const names = api.request('GET', configMaps).items!.map(({ metadata }) => metadata.name);
+  const names = test.you.list('configmaps', 'default').items.map(({ metadata }) => metadata.name);
   expect(names).toEqual(remaining);
 });
 

@@ -3,11 +3,11 @@
 // `exemption.ts`, and true answers must clear every hold. TEAM_SEEDS selects other seeds, such as
 // `7` or `1-100`.
 import { expect, it } from 'vitest';
+import { reuseGradings } from '../../../../classroom/testing/reuse-gradings.ts';
 import { createTempDir } from '../../../../learner/testing/temporary-course.ts';
 import { seededRandom } from '../../../../libraries/kit/random.ts';
 import { nightly } from '../../../support/nightly.ts';
 import { listSeeds } from '../../../support/seeds.ts';
-import { reuseGradings } from '../../../../classroom/testing/reuse-gradings.ts';
 import { Desk } from './desk.ts';
 import {
   type EventName,

@@ -3,11 +3,11 @@
 // with the true grades, and no command may change an unrelated grade on the way. TERM_SEEDS selects
 // other seeds, such as `7` or `1-100`. Each seed plays two terms, one of them all about a team.
 import { expect, it, onTestFailed } from 'vitest';
+import { reuseGradings } from '../../../../classroom/testing/reuse-gradings.ts';
 import { createTempDir } from '../../../../learner/testing/temporary-course.ts';
 import { seededRandom } from '../../../../libraries/kit/random.ts';
 import { splitCases } from '../../../support/nightly.ts';
 import { listSeeds } from '../../../support/seeds.ts';
-import { reuseGradings } from '../../../../classroom/testing/reuse-gradings.ts';
 import type { Assistant } from './assistant.ts';
 import { Computer } from './computer.ts';
 import {

@@ -11,7 +11,11 @@ const commandPattern = /^kubectl (?:-n \S+ )?(?:get|describe) [a-z0-9 ,./=-]+$/;
  * Runs the commands in a goal's hints with both versions of kubectl. They must agree on which of the
  * hint's quoted words appear, and must show events if the hint says so. Call it after the setup.
  */
-export async function expectHintsToHold(expect: ExpectStatic, goal: Goal, env: Record<string, string>): Promise<void> {
+export async function expectHintsToHold(
+  expect: ExpectStatic,
+  goal: Goal,
+  env: Record<string, string>,
+): Promise<void> {
   for (const hint of goal.hints) {
     const quoted = Array.from(hint.matchAll(/`([^`\n]+)`/g), ([, text]) => text!);
     for (const command of quoted.filter((text) => commandPattern.test(text))) {

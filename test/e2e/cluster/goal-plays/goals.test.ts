@@ -80,10 +80,14 @@ function describeWorkspace(
       const missing = findMissingPrerequisites([goal]);
       if (missing.length > 0) reportSkipped(`the goal ${goal.name}, which needs ${missing}`);
       const title = `${goal.name}: ${scenario.reaches ? 'reaches' : 'misses'}: ${scenario.title}`;
-      it.runIf(missing.length === 0)(title, { timeout: getTimeoutMs(scenario) }, async (context) => {
-        await workspace.prepare(goal);
-        await playScenario(context, workspace, goal, scenario);
-      });
+      it.runIf(missing.length === 0)(
+        title,
+        { timeout: getTimeoutMs(scenario) },
+        async (context) => {
+          await workspace.prepare(goal);
+          await playScenario(context, workspace, goal, scenario);
+        },
+      );
     }
   });
 }

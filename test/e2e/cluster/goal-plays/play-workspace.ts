@@ -86,6 +86,11 @@ course() { (cd '${this.dir}' && '${process.execPath}' '${builtFile('course.js')}
 
 /** Returns what the command printed to stderr. Throws if it fails. */
 async function runCourse(cwd: string, ...args: string[]): Promise<string> {
-  const options = { cwd, env: createCleanEnvironment(), extendEnv: false, stdin: 'ignore' } as const;
+  const options = {
+    cwd,
+    env: createCleanEnvironment(),
+    extendEnv: false,
+    stdin: 'ignore',
+  } as const;
   return (await execa(process.execPath, [builtFile('course.js'), ...args], options)).stderr;
 }

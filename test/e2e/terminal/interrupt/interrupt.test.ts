@@ -1,10 +1,10 @@
-import { getThrowawayRoot } from '../../../../cluster/daemon/throwaway-info.ts';
-import { findCluster } from '../../../../cluster/daemon/running-cluster.ts';
-import { isAbandoned } from '../../../../cluster/daemon/is-abandoned.ts';
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { isAbandoned } from '../../../../cluster/daemon/is-abandoned.ts';
 import { isAlive } from '../../../../cluster/daemon/is-alive.ts';
+import { findCluster } from '../../../../cluster/daemon/running-cluster.ts';
 import { stopCluster } from '../../../../cluster/daemon/stop-cluster.ts';
+import { getThrowawayRoot } from '../../../../cluster/daemon/throwaway-info.ts';
 import { builtFile } from '../../../../grader/bundle/built-file.ts';
 import { listDescendants } from '../../../../grader/sandbox/process-tree.ts';
 import { quoteShellArg } from '../../../../platform/index.ts';
