@@ -314,7 +314,9 @@ export class CourseClass extends AdjustableClass {
   private async compareWith(before: Gradebook): Promise<GradeChange[]> {
     const now = await this.gradebook();
     const jobs = new Map<string, GradedJob>();
-    for (const job of listChangedJobs(before, now)) jobs.set(job, await this.readGradedJob(job));
+    const enrolled = new Set((await this.store.data.works()).map(({ job }) => job));
+    for (const job of listChangedJobs(before, now))
+      jobs.set(job, { ...(await this.readGradedJob(job)), isEnrolled: enrolled.has(job) });
     return listGradeChanges(before, now, (job) => jobs.get(job)!);
   }
 

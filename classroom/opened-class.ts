@@ -27,6 +27,7 @@ import { type GradeUse, readGradedInputs } from './setup/graded-inputs.ts';
 import type { Staleness } from './setup/staleness.ts';
 import type { Override } from './store/adjustments.ts';
 import { getAttemptNumber } from './store/attempts.ts';
+import type { Authorship } from './store/authorship.ts';
 import type { ClassStore } from './store/class-store.ts';
 import { readCorrectedUploads } from './store/corrections.ts';
 import { addressChanges } from './store/current-changes.ts';
@@ -61,7 +62,7 @@ export class OpenedClass {
     const works = await data.works();
     const authors = await data.facts.get('authors');
     const overrides = await data.adjustments.list('overrides');
-    const records = await this.loadRecordsForScoring(works, addressChanges(overrides, authors));
+    const records = await this.loadRecordsForScoring(works, overrides, authors);
     const { count } = this.rules();
     const grades = computeGradebook(this.rules(), {
       works,
@@ -216,9 +217,14 @@ export class OpenedClass {
    */
   private async loadRecordsForScoring(
     works: readonly StoredWork[],
-    overrides: readonly Override[],
+    log: readonly Override[],
+    authors: readonly Authorship[],
   ): Promise<ReadonlyMap<string, ScorableRecord | null>> {
-    const key = ({ learner, exercise }: StoredWork | Override) => `${learner}\n${exercise}`;
+    // The question about authors shows how an overridden group would combine with others' work.
+    const isOpen = authors.some(({ isDisputed }) => isDisputed);
+    const key = ({ learner, exercise }: StoredWork | Override): string =>
+      isOpen ? exercise : `${learner}\n${exercise}`;
+    const overrides = addressChanges(log, authors);
     const overriddenKeys = new Set(overrides.filter(({ group }) => group).map(key));
     const { count } = this.rules();
     const partial = count === 'tests' ? [] : await this.store.data.partlyPassed();

@@ -3,6 +3,7 @@ import { formatLearnerName } from '../assignment/learner-name.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { loadUploadHistory } from '../discovery/upload-history.ts';
 import { packTree } from '../intake/pack-tree.ts';
+import { listNewSignatures } from '../intake/signature.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { hashArchive } from '../setup/unpack.ts';
 import { readCorrectedUploads } from '../store/corrections.ts';
@@ -44,13 +45,9 @@ export async function addWork(
   }
   const submittedMs = parseSubmitted(work.submitted, row, course.rules());
   const paths = [...new Set(work.paths)].sort();
-  const {
-    name,
-    kind,
-    goalReports,
-    recordedScores,
-    contents: { tree, files },
-  } = await readWork(paths, course.rules(), storage);
+  const upload = await readWork(paths, course.rules(), storage);
+  const { name, kind, goalReports, recordedScores, contents } = upload;
+  const { tree, files } = contents;
   const isFolder = ['folder', 'clone', 'repository'].includes(kind);
   const source = isFolder ? tree : await hashArchive(paths[0]!);
   const base64 = packTree(join(storage.trees, tree)).toString('base64');
@@ -83,6 +80,8 @@ export async function addWork(
       base64,
       knownUploads,
       takenFrom,
+      // A file's name can list its authors too.
+      signatures: [...listNewSignatures(contents), name],
       goalReports,
       recordedScores,
     },

@@ -59,8 +59,8 @@ export class Answers {
     return this.#getWildcard() !== undefined;
   }
 
-  /** Takes out a new answer that's applied elsewhere, and goes back to the `earlier` one, if any. */
-  withdraw(subject: string, earlier: Answers): void {
+  /** Takes out an answer that's applied elsewhere, and goes back to the `earlier` one, if any. */
+  withdraw(subject: string, earlier: Answers = new Answers()): void {
     const restored = earlier.#getAll(subject);
     const others = this.#without([subject]).bySubject;
     this.bySubject = restored.length > 0 ? { ...others, [subject]: restored } : others;
@@ -112,7 +112,22 @@ export class Answers {
   /** Has the subject's general answer remembered along with what it means, in exact words. */
   restate(subject: string, meaning: string): void {
     const [typed] = this.#getGeneral(subject)!.split(meaningMark);
-    this.#restated.set(normalize(subject), `${typed}${meaningMark}${meaning}`);
+    this.remember(subject, `${typed}${meaningMark}${meaning}`);
+  }
+
+  /** Returns whether the subject's general answer was restated in an earlier run. */
+  isRestated(subject: string): boolean {
+    return this.#getGeneral(subject)?.includes(meaningMark) ?? false;
+  }
+
+  /** Has this answer remembered instead of the subject's present ones. */
+  remember(subject: string, answer: string): void {
+    this.#restated.set(normalize(subject), answer);
+  }
+
+  /** Returns the subject's last answer as it was typed or stored, without counting it as used. */
+  peek(subject: string): string | undefined {
+    return this.#getAll(subject).at(-1);
   }
 
   /** Returns the answers to remember for later runs. */

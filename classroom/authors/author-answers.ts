@@ -50,12 +50,16 @@ export function pickAuthorAnswers(
   });
 }
 
-/** Returns the records with the answers applied. Throws ClassInputError. */
+/**
+ * Returns the records with the answers applied. `repositories` has the paths at which each upload is
+ * a commit of the same work. Throws ClassInputError.
+ */
 export function applyAuthorAnswers(
   uploads: readonly Authorship[],
   answers: readonly AuthorAnswer[],
   roster: readonly LearnerNames[],
   teams: RosterTeams,
+  repositories: ReadonlySet<string> = new Set(),
 ): Authorship[] {
   const chosen = new Map<Authorship, readonly string[]>();
   const isForAll = ([subject]: AuthorAnswer): boolean => isSameSubject(subject, allUploadsSubject);
@@ -70,7 +74,7 @@ export function applyAuthorAnswers(
       chosen.set(upload, listOptions(upload, teams).get(source!)!);
   }
   for (const [subject, answer] of answers.filter((one) => !isForAll(one))) {
-    for (const upload of requireUploads(subject, uploads))
+    for (const upload of requireUploads(subject, uploads, repositories))
       chosen.set(upload, resolveAuthors(upload, answer, roster, teams));
   }
   return uploads.map((upload) => {
@@ -103,10 +107,10 @@ export function listSources(
   );
 }
 
-/** Names an upload among others of the same name, which are numbered as they arrived. */
-export function formatNumberedName(upload: Authorship, uploads: readonly Authorship[]): string {
+/** Names an upload for an answer. Those that share a name are numbered as they arrived. */
+export function formatSubject(upload: Authorship, uploads: readonly Authorship[]): string {
   const namesakes = uploads.filter(({ name }) => isSameSubject(name, upload.name));
-  return `${upload.name}#${namesakes.indexOf(upload) + 1}`;
+  return namesakes.length > 1 ? `${upload.name}#${namesakes.indexOf(upload) + 1}` : upload.name;
 }
 
 /** Students can write any name on their work, so this only passes in an answer for the one upload. */
@@ -135,8 +139,12 @@ function findUploads(subject: string, uploads: readonly Authorship[]): Authorshi
   return numbered ? [numbered] : findNamed(subject);
 }
 
-/** A name means those of its uploads that are in dispute, or else all of them. */
-function requireUploads(subject: string, uploads: readonly Authorship[]): Authorship[] {
+/** A name means the newest of its uploads that are in dispute, or else the files that have it now. */
+function requireUploads(
+  subject: string,
+  uploads: readonly Authorship[],
+  repositories: ReadonlySet<string>,
+): Authorship[] {
   const found = findUploads(subject, uploads);
   if (found.length === 0)
     throw new ClassInputError(
@@ -144,7 +152,9 @@ function requireUploads(subject: string, uploads: readonly Authorship[]): Author
       'Copy the name from the question, or from the class report.',
     );
   const disputed = found.filter(({ isDisputed }) => isDisputed);
-  return disputed.length > 0 ? disputed : found;
+  const candidates = disputed.length > 0 ? disputed : found;
+  const newest = new Map(candidates.map((one) => [one.path, one]));
+  return candidates.filter((one) => repositories.has(one.path) || newest.get(one.path) === one);
 }
 
 function resolveAuthors(

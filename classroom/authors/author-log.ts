@@ -1,6 +1,7 @@
 import { type Authorship, createUploadId } from '../store/authorship.ts';
 import {
   type AuthorEvidence,
+  compareWithAnswer,
   decideAuthors,
   recallEvidence,
   type TeamContext,
@@ -11,6 +12,8 @@ export interface FoundUpload extends Pick<Authorship, 'key' | 'name' | 'path'> {
   readonly tree: string;
   /** True for a folder or a repository, which changes over time but keeps its owner. */
   readonly isFolder: boolean;
+  /** True for a git repository, whose next commit continues the same work. */
+  readonly isRepository?: boolean;
 }
 
 /** Recognizes a run's uploads among the stored ones, and decides the authors of each one once. */
@@ -18,8 +21,9 @@ export class AuthorLog {
   readonly #byId = new Map<string, Authorship>();
   /** The ids of the uploads with each key. */
   readonly #byKey = new Map<string, string[]>();
-  /** The id of the latest upload at each path, and from each sender. */
+  /** The id of the latest upload at each path. */
   readonly #byPath = new Map<string, string>();
+  /** The id of each sender's latest upload, or of a later one that the teacher said they wrote. */
   readonly #bySender = new Map<string, string>();
   readonly #decided = new Set<string>();
 
@@ -75,26 +79,34 @@ export class AuthorLog {
     );
   }
 
-  /** A new upload starts from the decision about its sender's last one, so an answer covers it. */
-  #create(
-    { key, name, path, isFolder }: FoundUpload,
-    evidence: AuthorEvidence,
-    { teams }: TeamContext,
-  ): Authorship {
+  /** A new upload starts from its sender's last record, so that moves and disputes carry over. */
+  #create(found: FoundUpload, evidence: AuthorEvidence, { teams }: TeamContext): Authorship {
+    const { key, name, path } = found;
     const firstId = createUploadId(key, path);
     // A renamed upload keeps its id, and a copy of it may turn up in its old place.
     const id = this.#byId.has(firstId)
       ? createUploadId(key, `${path} ${this.#byId.size}`)
       : firstId;
-    const last = this.#get(this.#bySender.get(getSender(evidence)) ?? this.#byPath.get(path));
     const place = { id, key, name, path, previous: undefined };
+    const last = this.#findLast(path, evidence);
     // A file that matches no one only has a name in common with the last one.
-    const isUnmatched = !isFolder && teams.listAuthors(evidence).length === 0;
+    const isUnmatched = !found.isFolder && teams.listAuthors(evidence).length === 0;
     if (!last || isUnmatched) return { ...place, ...provisional };
     // An answer about the work from before a move doesn't say which team the next upload is for.
     const hasMoved =
       last.previous !== undefined && !teams.areSame(teams.listAuthors(evidence), last.authors);
-    return { ...last, ...place, named: last.named ?? [], isDisputed: last.isDisputed || hasMoved };
+    const isDisputed = last.isDisputed || hasMoved;
+    const next = { ...last, ...place, named: last.named ?? [], isDisputed };
+    const isNextCommit = found.isRepository && last.path === path;
+    return last.decidedBy === 'answer' && !isNextCommit
+      ? compareWithAnswer(next, evidence, teams)
+      : next;
+  }
+
+  #findLast(path: string, evidence: AuthorEvidence): Authorship | undefined {
+    const replaced = this.#get(this.#byPath.get(path));
+    if (replaced?.decidedBy === 'answer') return replaced;
+    return this.#get(this.#bySender.get(getSender(evidence))) ?? replaced;
   }
 
   #add(upload: Authorship): void {
@@ -105,6 +117,10 @@ export class AuthorLog {
     this.#byKey.getOrInsert(key, []).push(id);
     if (isNew || !this.#byPath.has(path)) this.#byPath.set(path, id);
     if (isNew || !this.#bySender.has(getSender(upload))) this.#bySender.set(getSender(upload), id);
+    // After a move, the roster knows better than the answer who works together.
+    if (!isNew || upload.decidedBy !== 'answer' || upload.previous) return;
+    for (const author of upload.authors)
+      this.#bySender.set(getSender({ senders: [author], team: '' }), id);
   }
 
   #get(id: string | undefined): Authorship | undefined {

@@ -239,13 +239,33 @@ describe('an answer', () => {
     return week;
   }
 
-  it("covers the sender's later uploads", async () => {
+  it("covers the sender's later uploads only if they list the same names", async () => {
     const week = await answerForAda();
     await week.upload({ name: 'ada-2.zip', signed: 'ada, dee' }, 'ada-3.zip');
     expect((await week.readAuthors()).slice(1)).toEqual([
       'ada-2.zip: ada dee',
-      'ada-3.zip: ada dee',
+      'ada-3.zip: ada dee?',
     ]);
+  });
+
+  it("raises a question about a coauthor's upload, whom the roster has elsewhere", async () => {
+    const week = await answerForAda();
+    await week.upload('dee.zip');
+    expect((await week.readAuthors()).slice(1)).toEqual(['dee.zip: ada dee?']);
+  });
+
+  it('raises none about later uploads if it agrees with the roster', async () => {
+    const week = await FakeClass.open(roster, [{ name: 'ada.zip', signed: 'ada, dee' }]);
+    await week.answer('ada.zip=Red');
+    await week.upload('ada-2.zip', 'ben.zip');
+    expect((await week.readAuthors()).slice(1)).toEqual(['ada-2.zip: ada ben', 'ben.zip: ada ben']);
+  });
+
+  it('for a file name leaves alone the upload that the file has replaced', async () => {
+    const week = await FakeClass.open(roster, ['ada.zip']);
+    await week.upload({ name: 'ada.zip', key: 'second' });
+    await week.answer('ada.zip=cy,dee');
+    expect(await week.readAuthors()).toEqual(['ada.zip: ada ben', 'ada.zip: cy dee']);
   });
 
   it("doesn't cover one that names other authors, or a teammate's", async () => {

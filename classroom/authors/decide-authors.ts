@@ -1,5 +1,5 @@
-// The two rules for an upload's authors. They're decided once, if all the evidence agrees. After
-// that, only the teacher changes them, and any new evidence to the contrary is a question.
+// An upload's authors are decided once, if all the evidence agrees (`decideFirst`). After that, only
+// the teacher changes them, and new evidence to the contrary is a question (`review`).
 
 import type { Authorship } from '../store/authorship.ts';
 import type { RosterTeams } from './roster-teams.ts';
@@ -32,30 +32,40 @@ export function decideAuthors(
   { isAssigned = false, ...evidence }: AuthorEvidence,
   context: TeamContext,
 ): Authorship {
-  const { teams, regrouped, rosterAnswer } = context;
   const next = { ...upload, ...evidence };
-  const isMatchedAnew = hasOtherSender(upload, evidence, teams);
-  const isPlain = upload.decidedBy === 'evidence' && !upload.isDisputed;
-  const hasNewSender = evidence.senders.some((id) => !upload.authors.includes(id));
-  const startsOver = isMatchedAnew
-    ? isAssigned || (isPlain && !upload.team && hasNewSender)
-    : isPlain && needsGroups(next, context);
-  const { authors, decidedBy, isDisputed } = upload;
-  const previous = { authors, decidedBy, isDisputed, team: upload.team };
-  const formerTeam = decidedBy || isMatchedAnew ? undefined : findFormerTeam(evidence, context);
-  if (formerTeam)
-    return { ...next, authors: formerTeam, decidedBy: 'evidence', isDisputed: true, previous };
-  if (!decidedBy || startsOver) return decideFirst(next, evidence, context);
+  // An answer is about the files, so it stands whomever their name matches.
+  const isAnswered = upload.decidedBy === 'answer' && !isAssigned;
+  if (!isAnswered && hasOtherSender(upload, evidence, context.teams))
+    return isAssigned || followsSender(upload, evidence)
+      ? decideFirst(next, context)
+      : revise(upload, next, false, context);
+  if (!upload.decidedBy) return disputeMove(upload, next, context) ?? decideFirst(next, context);
+  const hasLostTeam = isPlain(upload) && needsGroups(next, context);
+  return hasLostTeam ? decideFirst(next, context) : review(upload, next, context);
+}
 
-  const involved = [...authors, ...evidence.senders, ...teams.listAuthors(evidence)];
-  if (!isMatchedAnew && !involved.some((id) => regrouped.has(id)))
-    return checkNames(upload, next, teams);
-  if (rosterAnswer && rosterAnswer !== 'current' && upload.previous)
-    return { ...next, ...upload.previous, previous: undefined };
-  const mayFollowRoster =
-    rosterAnswer !== undefined && isPlain && !isMatchedAnew && evidence.team === upload.team;
-  const revised = compareWithRoster(next, mayFollowRoster, teams);
-  return checkNames(upload, { ...revised, previous }, teams);
+/**
+ * Takes a new upload that starts from an answer about another one. The teacher hasn't seen it, so it
+ * only gets the same authors if its names, or else its sender's team, agree with the answer, or if it
+ * repeats the very names that the teacher was asked about.
+ */
+export function compareWithAnswer(
+  upload: Authorship,
+  evidence: AuthorEvidence,
+  teams: RosterTeams,
+): Authorship {
+  const { named, senders, team } = evidence;
+  const byRoster = teams.listAuthors(evidence);
+  const contradictsRoster = !agrees(named, byRoster, teams);
+  const repeatsNames = contradictsRoster && teams.areSame(named, upload.named ?? []);
+  const isCovered =
+    repeatsNames || teams.areSame(named.length > 0 ? named : byRoster, upload.authors);
+  return {
+    ...upload,
+    ...(hasOtherSender(upload, evidence, teams) && { senders, team }),
+    decidedBy: isCovered && contradictsRoster ? 'answer' : 'evidence',
+    isDisputed: upload.isDisputed || !isCovered,
+  };
 }
 
 /** Returns the evidence about an upload that isn't matched to anyone in this run's download. */
@@ -80,29 +90,66 @@ export function needsGroups(
   );
 }
 
-/** A sender who moves before the authors are decided leaves a team that may have written the upload. */
-function findFormerTeam(
-  evidence: AuthorEvidence,
-  { teams, before, regrouped, rosterAnswer }: TeamContext,
-): readonly string[] | undefined {
-  const { senders, team, named } = evidence;
-  const [sender] = senders;
-  if (!sender || !before?.getTeam(sender) || rosterAnswer === undefined) return undefined;
-  const hasMoved = regrouped.has(sender) && before.getTeam(sender) !== team;
-  const isConfirmed = named.length > 0 && teams.areSame(named, teams.listAuthors(evidence));
-  return hasMoved && !isConfirmed ? before.listTeammates(sender) : undefined;
+/** Returns whether the evidence alone has decided an upload's authors. */
+function isPlain({ decidedBy, isDisputed }: Authorship): boolean {
+  return decidedBy === 'evidence' && !isDisputed;
 }
 
-function decideFirst(
+/** Work that no team shares simply belongs to whomever it matches now. */
+function followsSender(upload: Authorship, { senders }: AuthorEvidence): boolean {
+  const hasNewSender = senders.some((id) => !upload.authors.includes(id));
+  return !upload.decidedBy || (isPlain(upload) && !upload.team && hasNewSender);
+}
+
+function getDecision({ authors, decidedBy, isDisputed, team }: Authorship): Authorship['previous'] {
+  return { authors, decidedBy, isDisputed, team };
+}
+
+/** A sender who moves before the authors are decided leaves a team that may have written the upload. */
+function disputeMove(
   upload: Authorship,
-  evidence: AuthorEvidence,
-  context: TeamContext,
+  next: Authorship,
+  { teams, before, regrouped, rosterAnswer }: TeamContext,
+): Authorship | undefined {
+  const [sender] = next.senders;
+  if (!sender || !before?.getTeam(sender) || rosterAnswer === undefined) return undefined;
+  const named = next.named ?? [];
+  const hasMoved = regrouped.has(sender) && before.getTeam(sender) !== next.team;
+  const isConfirmed = named.length > 0 && teams.areSame(named, teams.listAuthors(next));
+  if (!hasMoved || isConfirmed) return undefined;
+  const authors = before.listTeammates(sender);
+  const previous = getDecision(upload);
+  return { ...next, authors, decidedBy: 'evidence', isDisputed: true, previous };
+}
+
+/** Checks decided authors against whatever is new: the roster's teams, or the upload's names. */
+function review(upload: Authorship, next: Authorship, context: TeamContext): Authorship {
+  const { teams, regrouped, rosterAnswer } = context;
+  const involved = [...upload.authors, ...next.senders, ...teams.listAuthors(next)];
+  if (!involved.some((id) => regrouped.has(id))) return checkNames(upload, next, teams);
+  const mayFollow = rosterAnswer !== undefined && isPlain(upload) && next.team === upload.team;
+  return revise(upload, next, mayFollow, context);
+}
+
+/** Applies changed teams to an upload, or takes the last change back for `roster=previous`. */
+function revise(
+  upload: Authorship,
+  next: Authorship,
+  mayFollow: boolean,
+  { teams, rosterAnswer = 'current' }: TeamContext,
 ): Authorship {
+  if (rosterAnswer !== 'current' && upload.previous)
+    return { ...next, ...upload.previous, previous: undefined };
+  const revised = compareWithRoster(next, mayFollow, teams);
+  return checkNames(upload, { ...revised, previous: getDecision(upload) }, teams);
+}
+
+function decideFirst(upload: Authorship, context: TeamContext): Authorship {
   const { teams } = context;
   const { senders } = upload;
   const byRoster = teams.listAuthors(upload);
   // If no one in the class has sent it, the question is whose it is in the first place.
-  const isDisputed = byRoster.length > 0 && !agrees(evidence.named, byRoster, teams);
+  const isDisputed = byRoster.length > 0 && !agrees(upload.named ?? [], byRoster, teams);
   // Until a dispute is settled, no one but the sender is shown the work.
   const found =
     isDisputed && senders.length > 0 ? senders : [...new Set([...byRoster, ...senders])];

@@ -1,6 +1,7 @@
 import type { Assignment } from '../assignment/assignment.ts';
 import type { AuthorLog } from '../authors/author-log.ts';
 import type { TeamContext } from '../authors/decide-authors.ts';
+import type { EvidenceReader } from '../authors/read-evidence.ts';
 import type { AddedWork, Addition } from '../store/adjustments.ts';
 import { isMarkedLate } from '../times/time-evidence.ts';
 import { isTrusted, type UploadTime } from '../times/upload-time.ts';
@@ -13,11 +14,12 @@ import {
 import type { HistoryOptions } from './earlier-uploads.ts';
 import { restoreUpload } from './upload-history.ts';
 
-/** Decides the authors of the work from `class add`. */
+/** Decides the authors of the work from `class add`, by the same evidence as for a download. */
 export function decideAdditions(
   additions: readonly Addition[],
   log: AuthorLog,
   context: TeamContext,
+  reader: EvidenceReader,
 ): void {
   for (const addition of additions) {
     const { learner, work } = addition;
@@ -31,11 +33,18 @@ export function decideAdditions(
     // Such an upload is decided with the rest, from what's on record.
     if (!context.teams.has(learner) && log.findUnmatched(found)) continue;
     const team = context.teams.getTeam(learner);
-    // Without a team, it's for those with whom the student has shared work so far.
+    // Without a team, it's for those with whom the student has submitted so far.
     const shared = team
       ? undefined
-      : log.list().findLast((one) => one.key && !one.team && one.authors.includes(learner));
-    const evidence = { senders: shared?.senders ?? [learner], team, named: [], clue: '' };
+      : log.list().findLast((one) => one.key && !one.team && one.senders.includes(learner));
+    const { signatures } = work!;
+    const evidence = reader.read({
+      senders: shared?.senders ?? [learner],
+      team,
+      path: signatures ? work!.name : '',
+      signatures: signatures ?? [],
+      partners: [],
+    });
     log.decide(found, evidence, context);
   }
 }

@@ -126,6 +126,8 @@ export interface ClassSubmissions {
   /** True if the groups were inferred to be sections. */
   readonly assumesSections: boolean;
   readonly answers: Answers;
+  /** Returns whether the teacher ignores an upload that an earlier run has read. */
+  readonly isIgnoredRecord?: (upload: UploadRecord) => boolean;
   /** The last run's questions, under this run's student ids. */
   readonly asked?: readonly {
     subject?: string;

@@ -10,6 +10,7 @@ import type { TeamContext } from '../authors/decide-authors.ts';
 import { EvidenceReader, type UploadClues } from '../authors/read-evidence.ts';
 import { RosterTeams } from '../authors/roster-teams.ts';
 import type { LocatedAttempt } from '../intake/attempt.ts';
+import { listNewSignatures } from '../intake/signature.ts';
 import type { Submission } from '../intake/submission.ts';
 import type { MatchedLearner } from '../matching/match-learners.ts';
 import type { Addition } from '../store/adjustments.ts';
@@ -89,14 +90,15 @@ export function decideAllAuthors(
   const { teams } = context;
   const paths = [...listPaths(download), ...history.additions.map(getAddedPath)];
   const log = new AuthorLog(history.uploads, new Set(paths));
-  const ids = decideDownload(download, log, context, partners);
-  decideAdditions(history.additions, log, context);
-  log.decideRest(context);
   const students = download.learners.map(({ person }) => person).filter(({ id }) => teams.has(id));
-  return {
-    ids,
-    authors: applyAuthorAnswers(log.list(), options.authorAnswers ?? [], students, teams),
-  };
+  const reader = new EvidenceReader(students, teams, download.title);
+  const ids = decideDownload(download, log, context, reader, partners);
+  decideAdditions(history.additions, log, context, reader);
+  log.decideRest(context);
+  const repositories = new Set(ids.keys().filter(isRepository).map(getUploadPath));
+  const { authorAnswers = [] } = options;
+  const authors = applyAuthorAnswers(log.list(), authorAnswers, students, teams, repositories);
+  return { ids, authors };
 }
 
 /** Collects a run's teams, and what the teacher has said about them. */
@@ -124,14 +126,12 @@ export function createTeamContext(
 
 /** Returns the id of each upload in the download. */
 function decideDownload(
-  { learners, submissions, getUploads, recognized, title, answers }: MatchedDownload,
+  { learners, submissions, getUploads, recognized, answers }: MatchedDownload,
   log: AuthorLog,
   context: TeamContext,
+  reader: EvidenceReader,
   partners: readonly Partner[],
 ): Map<LoadedAttempt, string> {
-  const { teams } = context;
-  const students = learners.map(({ person }) => person).filter(({ id }) => teams.has(id));
-  const reader = new EvidenceReader(students, teams, title);
   const partnersBySender = Map.groupBy(partners, ({ submitter }) => submitter);
   const matched = new Map<Submission, MatchedLearner[]>();
   for (const learner of learners) {
@@ -145,7 +145,6 @@ function decideDownload(
     const team = [...senders, ...owners].find(({ person }) => person.group)?.person.group ?? '';
     const isAssigned = owners.some(({ person }) => isAssignedTo(submission, person));
     for (const upload of listUploads(submission, getUploads)) {
-      const { signatures, rememberedSignatures } = upload.contents;
       // A script that ignores all doubts can't be asked about partners whom the roster doesn't have.
       const isSilenced = answers.ignoresRest && !team;
       const clues: UploadClues = {
@@ -153,9 +152,7 @@ function decideDownload(
         team,
         isAssigned,
         path: upload.relativePath,
-        signatures: isSilenced
-          ? []
-          : [...signatures].filter((one) => !rememberedSignatures.has(one)),
+        signatures: isSilenced ? [] : listNewSignatures(upload.contents),
         partners: owners.flatMap(({ person }) => partnersBySender.get(person.id) ?? []),
       };
       ids.set(upload, log.decide(toFound(upload), owners[0] && reader.read(clues), context));
@@ -191,12 +188,16 @@ function listPaths({
 
 function toFound(upload: LoadedAttempt): FoundUpload {
   const { name, kind, contents } = upload;
-  const isFolder = ['folder', 'clone', 'repository', 'bundle'].includes(kind);
   return {
     key: getUploadKey(upload),
     name,
     path: getUploadPath(upload),
     tree: contents.tree,
-    isFolder,
+    isFolder: kind === 'folder' || isRepository(upload),
+    isRepository: isRepository(upload),
   };
+}
+
+function isRepository({ kind }: LoadedAttempt): boolean {
+  return ['clone', 'repository', 'bundle'].includes(kind);
 }

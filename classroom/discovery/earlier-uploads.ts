@@ -32,7 +32,11 @@ export interface HistoryOptions {
 
 /** Combines each student's current uploads with what earlier runs saw. */
 export async function mergeEarlierUploads(
-  { learners, authors }: Pick<ClassSubmissions, 'learners' | 'authors'>,
+  {
+    learners,
+    authors,
+    isIgnoredRecord,
+  }: Pick<ClassSubmissions, 'learners' | 'authors' | 'isIgnoredRecord'>,
   assignment: Pick<Assignment, 'dueMs' | 'exercises'>,
   options: HistoryOptions,
 ): Promise<LearnerSubmissions[]> {
@@ -50,7 +54,7 @@ export async function mergeEarlierUploads(
   for (const learner of known) {
     const { id, submittedMs } = learner.person;
     const own = learner.history;
-    const earlier = listAuthored(id);
+    const earlier = listAuthored(id).filter((one) => !isIgnoredRecord?.(one));
     const rosterMs = submittedMs === own?.claim?.ms ? undefined : (submittedMs ?? undefined);
     const attempts = learner.attempts.map((one) => {
       // A teammate's upload of the same files says nothing about when this one came.
@@ -58,7 +62,10 @@ export async function mergeEarlierUploads(
       return recognize(one, its, { dueMs: assignment.dueMs, rosterMs, downloads });
     });
     // If all of a student's work is gone, the teacher decides (see `assertNoLostWork`).
-    const hasWork = attempts.length > 0 || history.additions.some((one) => one.learner === id);
+    const hasWork =
+      attempts.length > 0 ||
+      history.additions.some((one) => one.learner === id) ||
+      earlier.every(({ origin }) => origin === 'kept');
     const kept: LoadedAttempt[] = [];
     for (const one of relation === 'replacement' ? [] : earlier) {
       if (!hasWork && !preserved.has(one.id)) continue;

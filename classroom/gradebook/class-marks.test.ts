@@ -103,13 +103,30 @@ describe('the question about authors', () => {
     const [question, ...others] = await listQuestions(await moveUploader());
     expect(others).toEqual([]);
     expect(question).toMatchObject({ about: 'authors', learners: ['ada', 'ben', 'cy'] });
-    expect(question!.remedy.split('\n').slice(1, 7)).toEqual([
+    const lines = question!.remedy.split('\n').filter((line) => !line.includes('Totals:'));
+    expect(lines.slice(1, 8)).toEqual([
       'ada.zip, which ada sent before moving from "Red" to "Blue", with 7 points in etcd/watch:',
       expect.stringMatching(/--answer '?ada.zip=saved'? +ada and ben \(as before\)/),
       "  --answer 'ada.zip=Blue (team)'  ada and cy (as the roster says)",
+      "  --answer 'ada.zip=ben'  ben (the former team, as it is now)",
       'Red (no files), with the extension "2d":',
       "  --answer 'Red (no files)=saved'  ada and ben (as before)",
       "  --answer 'Red (no files)=ben'  ben (as the roster says)",
+    ]);
+  });
+
+  it('shows the totals that each answer leads to', async () => {
+    const uploads = [
+      { name: 'cy.zip', points: 4 },
+      { name: 'ada.zip', points: 9 },
+    ];
+    const week = await FakeClass.open(roster, uploads);
+    await week.regrade('Red: ben, Blue: ada cy, Green: dee');
+    const [question] = await listQuestions(week);
+    expect(question!.remedy.match(/(?<=Totals: ).*/g)).toEqual([
+      '9 for ada and ben; 4 for cy',
+      '9 for ada and cy; 0 for ben',
+      '9 for ben; 4 for ada and cy',
     ]);
   });
 

@@ -1,5 +1,5 @@
 import type { GradingRules } from '../assignment/grading-rules.ts';
-import { askAboutAuthors } from '../authors/ask-about-authors.ts';
+import { askAboutAuthors, type TotalPredictor } from '../authors/ask-about-authors.ts';
 import { RosterTeams } from '../authors/roster-teams.ts';
 import { settleExtensions, settleOverrides } from '../authors/settle-changes.ts';
 import type { Change, ManualExtension, Override } from '../store/adjustments.ts';
@@ -51,6 +51,7 @@ export class ClassMarks {
   constructor(
     private readonly rules: GradingRules,
     private readonly input: MarkInput,
+    predictTotals: TotalPredictor,
   ) {
     const { learners, authors = [] } = input;
     this.#learners = new Map(learners.map((one) => [one.id, one]));
@@ -70,6 +71,7 @@ export class ClassMarks {
       attempted: this.#attempted,
       changes: this.#describeDisputedChanges(overrides, extensions),
       exercises: rules.exercises.map(({ id }) => id),
+      predictTotals,
     });
     // A team's points say nothing about a student who may not have been in it.
     const waiting = new Set(this.#aboutAuthors.flatMap((question) => question.learners));

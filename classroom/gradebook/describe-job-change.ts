@@ -5,6 +5,8 @@ import type { GradebookCell } from './cell.ts';
 /** A grading job's inputs, and its result if it has one. */
 export interface GradedJob extends GradingInputs {
   readonly record?: ResultRecord | null;
+  /** True if it's still among some student's attempts. */
+  readonly isEnrolled?: boolean;
 }
 
 /** Explains why a cell now points to a different grading job. */
@@ -13,10 +15,11 @@ export function describeJobChange(
   after: GradebookCell,
   getJob: (job: string) => GradedJob,
 ): string {
+  if (after.status === 'not-gradable' && after.job === null) return "the submission can't be read";
   if (after.job === null)
-    return after.status === 'not-gradable'
-      ? "the submission can't be read"
-      : 'its file is no longer in the folder (leave older downloads there to keep it)';
+    return getJob(before.job!).isEnrolled
+      ? 'its file now only counts for other students'
+      : 'its file is ignored, or no longer in the folder (leave older downloads there to keep it)';
   if (before.job === null) return 'there is now a file for it';
   const previous = getJob(before.job);
   const current = getJob(after.job);

@@ -1,4 +1,5 @@
 import type { GradingRules } from '../assignment/grading-rules.ts';
+import type { TotalPredictor } from '../authors/ask-about-authors.ts';
 import { normalizeId } from '../common/normalize.ts';
 import { withExtension } from '../discovery/extensions.ts';
 import type { Decision } from '../store/adjustments.ts';
@@ -25,6 +26,7 @@ import {
 import type { TimedUpload } from './date-works.ts';
 import { sumPoints } from './points.ts';
 import { filterUnanswered, holdCells, isQuestionOpen } from './questions.ts';
+import { reassignUpload } from './reassign-upload.ts';
 import { listUncertainTimes } from './time-doubts.ts';
 
 /** One student's row in the gradebook. */
@@ -99,7 +101,7 @@ export interface GradebookInput extends MarkInput {
 export function computeGradebook(rules: GradingRules, input: GradebookInput): Gradebook {
   const jobs = new Map(input.jobs.map((job) => [job.id, job]));
   const works = Map.groupBy(input.works, getCellKey);
-  const marks = new ClassMarks(rules, input);
+  const marks = new ClassMarks(rules, input, createTotalPredictor(rules, input));
   const { extensions } = marks;
   // The last decision on each topic wins.
   const decisions = new Map(
@@ -165,6 +167,15 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
   const questions = unanswered.filter((question) => isQuestionOpen(question, rows));
   const unsureTimes = listUncertainTimes({ rows, rules, questions }, uploads, input.unsureTimes);
   return { rules, rows, of, questions, unsureTimes, sharedUploads: marks.listSharedUploads() };
+}
+
+function createTotalPredictor(rules: GradingRules, input: GradebookInput): TotalPredictor {
+  return (upload, authors, students) => {
+    const changed = reassignUpload(input, upload, authors, students);
+    const { rows } = computeGradebook(rules, { ...input, ...changed, questions: [] });
+    const graded = rows.filter(({ excused }) => !excused);
+    return new Map(graded.map((row) => [row.learner.id, row.undecided ? null : row.total]));
+  };
 }
 
 function formatAuthor({ author }: Pick<Decision, 'author'>): string {

@@ -38,3 +38,11 @@ export function findCreatedText(content: Buffer): string | undefined {
 export function parseAssignmentTitle(content: Buffer): string | undefined {
   return /^(.{1,200}): your submission\r?\n/.exec(content.toString())?.[1];
 }
+
+/** Lists the names that were given to `hand-in` for this assignment, rather than an earlier one. */
+export function listNewSignatures(contents: {
+  readonly signatures: ReadonlySet<string>;
+  readonly rememberedSignatures: ReadonlySet<string>;
+}): string[] {
+  return [...contents.signatures.difference(contents.rememberedSignatures)];
+}

@@ -2,6 +2,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
+import { AnsweredEntries } from '../discovery/answered-entries.ts';
 import { areSections } from '../discovery/ask-about-groups.ts';
 import { findAssignee, findAssignment } from '../discovery/assigned-entries.ts';
 import type { ClassSubmissions, LearnerSubmissions } from '../discovery/class-submissions.ts';
@@ -74,21 +75,27 @@ export async function discoverSubmissions(
       person.team === 'by-answer' ? person : { ...person, group: '' },
     ) ?? null;
   const roster = groups === 'sections' ? ungroupedRoster : options.roster;
-  const { labels, skipped, ignored } = await labelAllEntries(
-    { ...options, roster, answers },
-    assignment,
-  );
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
   const { dueMs, late, clockZone: timeZone = null } = assignment;
   const onTimeMs = dueMs === null ? undefined : dueMs + (late?.graceMinutes ?? 0) * 60_000;
+  const title = formatTitleWords(assignment);
+  const { readAuthorHistory = () => noAuthorHistory } = options;
+  const records = readAuthorHistory([]).uploads;
+  const readAttempt = (attempt: LocatedAttempt): Promise<AttemptUploads> =>
+    readUploads(attempt, { ...options, answers, timeZone, onTimeMs }, exercises);
+  const answered = new AnsweredEntries(answers, roster, title, readAttempt);
+  const { labels, skipped, ignored } = await labelAllEntries(
+    { ...options, roster, answers },
+    assignment,
+    answered,
+  );
   const uploadsByAttempt = new Map<LocatedAttempt, AttemptUploads>();
   const allSubmissions: Submission[] = [];
   for (const submission of groupSubmissions(labels)) {
     for (const attempt of submission.attempts)
-      uploadsByAttempt.set(
-        attempt,
-        await readUploads(attempt, { ...options, answers, timeZone, onTimeMs }, exercises),
-      );
+      uploadsByAttempt.set(attempt, answered.omitIgnored(await readAttempt(attempt)));
+    const uploads = submission.attempts.flatMap((one) => uploadsByAttempt.get(one)!.uploads);
+    answered.expireAssignments(submission.names, uploads, records);
     const allContents = submission.attempts.map(
       (attempt) => uploadsByAttempt.get(attempt)!.combined.contents,
     );
@@ -103,13 +110,11 @@ export async function discoverSubmissions(
       isDocument: submission.attempts.every((attempt) => uploadsByAttempt.get(attempt)!.isDocument),
     });
   }
-  const title = [assignment.title, ...exercises].join(' ');
-  const { readAuthorHistory = () => noAuthorHistory } = options;
   const read = {
     submissions: allSubmissions,
     getUploads: (one: LocatedAttempt) => uploadsByAttempt.get(one)!,
   };
-  const known = listKnownAuthors(read, readAuthorHistory([]).uploads, roster ?? []);
+  const known = listKnownAuthors(read, records, roster ?? []);
   const match = (people: readonly RosterLearner[] | null): MatchedLearner[] =>
     matchLearners(allSubmissions, people, title, known);
   const groupedMatches = match(roster);
@@ -138,12 +143,13 @@ export async function discoverSubmissions(
   ]);
   const looseFiles = await readSideFiles(dir, '', used);
   const download = { ...read, learners, title, answers, recognized: new Set(known.keys()) };
-  const history = readAuthorHistory(
+  const stored = readAuthorHistory(
     learners.map((one) => {
       const attempts = listAttempts(one).map((attempt) => read.getUploads(attempt).combined);
       return { ...one, attempts, sideFiles: [] };
     }),
   );
+  const history = { ...stored, uploads: answered.recordExpired(stored.uploads) };
   // Partners are those who would have no work, so it takes a first pass to find them.
   const first = shareUploads(download, history, { ...options, authorAnswers: [] });
   const partners = answers.ignoresRest
@@ -161,9 +167,15 @@ export async function discoverSubmissions(
       groups,
       assumesSections,
       answers,
+      isIgnoredRecord: (upload) => answered.isIgnoredRecord(upload),
     },
     assignment,
   );
+}
+
+/** Returns the words that describe the assignment, which say nothing about who wrote an upload. */
+export function formatTitleWords({ title, exercises }: Assignment): string {
+  return [title, ...exercises.map(({ exercise }) => exercise.id)].join(' ');
 }
 
 /** Finds all entries and labels each with its owner, based on its name. */
@@ -177,6 +189,7 @@ async function labelAllEntries(
     knownNames,
   }: DiscoveryOptions & { answers: Answers },
   { title, clockZone: timeZone = null }: Assignment,
+  answered: AnsweredEntries,
 ): Promise<{ labels: EntryLabel[]; skipped: string[]; ignored: string[] }> {
   const isAnswered = ({ name }: SubmissionEntry) =>
     isIgnored(name, answers) || findAssignee(name, roster, answers) !== undefined;
@@ -189,17 +202,18 @@ async function labelAllEntries(
   const skipped: string[] = [];
   const ignored: string[] = [];
   for (const directory of await findEntries(rootDir, excludedPaths ?? [], clues)) {
+    const candidates = [...directory.entries, ...directory.uncertain];
+    const ignoredEntries = await answered.listIgnored(candidates, directory.dir);
     const isWork = (entry: SubmissionEntry) => {
-      if (isIgnored(entry.name, answers) || entry.name.includes('_assignfeedback_')) return false;
+      if (ignoredEntries.includes(entry) || entry.name.includes('_assignfeedback_')) return false;
       if (findAssignee(entry.name, roster, answers)) return true;
       if (!directory.uncertain.includes(entry) && !isTeacherFile(entry.name, roster !== null))
         return true;
       return countOwners([entry.name]) > 0 || findLearner(entry) !== undefined;
     };
-    const candidates = [...directory.entries, ...directory.uncertain];
     const entries = candidates.filter(isWork);
     const rest = candidates.filter((entry) => !entries.includes(entry));
-    ignored.push(...rest.filter(({ name }) => isIgnored(name, answers)).map(({ path }) => path));
+    ignored.push(...ignoredEntries.map(({ path }) => path));
     // The remaining files may be lists that say who owns each entry. Don't look up entries named
     // after a student's login, because another name in their row would be a partner's.
     const rows = readFileLists(

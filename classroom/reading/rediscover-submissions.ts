@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
 import { AuthorLog } from '../authors/author-log.ts';
+import { EvidenceReader } from '../authors/read-evidence.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { decideAdditions, getAddedPath } from '../discovery/added-work.ts';
 import type {
@@ -15,7 +16,11 @@ import type { Authorship } from '../store/authorship.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import type { UploadRecord } from '../times/upload-record.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
-import { type DiscoveryOptions, discoverSubmissions } from './discover-submissions.ts';
+import {
+  type DiscoveryOptions,
+  discoverSubmissions,
+  formatTitleWords,
+} from './discover-submissions.ts';
 
 /**
  * Returns the students and uploads of a class's last run. The folder of submissions also has notes
@@ -38,7 +43,7 @@ export async function rediscoverSubmissions(
       ? withoutNewCommits(current, uploads, hidden)
       : restoreLearner(stored, uploads, options);
   });
-  const authors = decideAddedWork(learners, found?.authors ?? [], options);
+  const authors = decideAddedWork(learners, found?.authors ?? [], options, assignment);
   if (found) return { ...found, learners, authors };
   const { roster, groups, answers = new Answers() } = options;
   const noFiles = {
@@ -59,13 +64,17 @@ function decideAddedWork(
   learners: readonly LearnerSubmissions[],
   found: readonly Authorship[],
   options: DiscoveryOptions,
+  assignment: Assignment,
 ): Authorship[] {
   const history = options.readAuthorHistory!(learners);
   const unrecorded = new Set(learners.flatMap(({ attempts }) => attempts.map(({ id }) => id)));
   for (const { id } of history.uploads) unrecorded.delete(id);
   const uploads = [...history.uploads, ...found.filter(({ id }) => unrecorded.has(id))];
   const log = new AuthorLog(uploads, new Set(history.additions.map(getAddedPath)));
-  decideAdditions(history.additions, log, createTeamContext(learners, history, options));
+  const context = createTeamContext(learners, history, options);
+  const students = learners.map(({ person }) => person).filter(({ id }) => context.teams.has(id));
+  const reader = new EvidenceReader(students, context.teams, formatTitleWords(assignment));
+  decideAdditions(history.additions, log, context, reader);
   return log.list();
 }
 

@@ -30,6 +30,8 @@ const choices = {
   current: 'the file applies to this week too',
 };
 
+const teamEffect =
+  "With `current`, a student who has changed teams gets the new team's points instead of the old one's. You're only asked about an upload that they sent, or that names them.";
 const runAgain = 'No grades were changed. Run the command again with your answer.';
 const passOwnSubmissions = "A plain folder isn't copied, so pass this week's submissions again.";
 
@@ -74,7 +76,8 @@ export function askAboutRoster(
   ]
     .filter(Boolean)
     .join('\n');
-  return new ClassInputError(formatQuestion('roster', text).join('\n'), runAgain);
+  const effect = moves.length > 0 ? [teamEffect] : [];
+  return new ClassInputError([...formatQuestion('roster', text), ...effect].join('\n'), runAgain);
 }
 
 /** An answer that keeps the week's own roster overrules the file on the command line. */

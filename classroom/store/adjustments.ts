@@ -92,6 +92,8 @@ export const AddedWorkSchema = v.object({
   knownUploads: listOf(v.string()),
   /** The keys of the uploads whose entry the teacher took this work from. */
   takenFrom: listOf(v.string()),
+  /** The texts that may list its authors. If that was never read, its name says nothing either. */
+  signatures: v.optional(listOf(v.string())),
   goalReports: v.optional(listOf(GoalReportSchema)),
   recordedScores: v.optional(listOf(RecordedScoreSchema)),
 });

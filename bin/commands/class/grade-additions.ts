@@ -27,7 +27,10 @@ export async function gradeAdditions(
   const own = {
     ...all,
     rows: all.rows.filter(({ learner }) => ids.has(learner.id)),
-    questions: all.questions.filter(({ learners }) => learners.some((id) => ids.has(id))),
+    questions: all.questions.filter(
+      // The question about authors may only hold the sender's teammates.
+      ({ about, learners }) => about === 'authors' || learners.some((id) => ids.has(id)),
+    ),
   };
   if (ids.size > 0) printPenalties(await course.listPenalties(own), course.out, null);
   await printUnrunnableSubmissions(course, own);

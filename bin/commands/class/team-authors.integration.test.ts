@@ -26,13 +26,15 @@ describe('the question about authors', () => {
     const week = await play(threeOptions);
     const { out } = await week.answer('roster=current');
     const questions = out.split('Questions for you')[1]!;
-    const options = [...questions.matchAll(/^ +--answer ('.*?'|\S+) {2}(.*) \(/gm)];
+    const options = [...questions.matchAll(/^ +--answer ('ada.*?') {2}(.*?) \(/gm)];
     expect(options.map(([, answer]) => splitWords(answer!)[0])).toEqual([
       'ada.zip#1=saved',
       'ada.zip#1=Blue (team)',
+      'ada.zip#1=ben',
       'ada.zip#2=saved',
       'ada.zip#2=named',
       'ada.zip#2=Blue (team)',
+      'ada.zip#2=ben',
     ]);
     for (const [index, [, answer, names]] of options.entries()) {
       const copy = week.copyTo(`copy-${index}`);
@@ -48,11 +50,8 @@ describe('the question about authors', () => {
       await copy.answer(answer);
       grades.push(`${answer}: ${await copy.readGrades()}`);
     }
-    expect(grades).toEqual([
-      'authors=saved: 10 10 0 0 0',
-      'authors=roster: 10 0 10 10 0',
-      'authors=named: ? ? ? ? 10',
-    ]);
+    expect(grades).toEqual(['authors=saved: 10 10 0 0 0', 'authors=roster: 10 0 10 10 0']);
+    await week.play('grade authors=named; expect ? ? ? ? 10');
   });
 
   it('rejects bad answers, says why, and changes nothing', async () => {
@@ -105,6 +104,81 @@ describe('an answer about authors', () => {
       grade ada.zip=saved; expect 4 4 0 0 0
       upload ada 10; grade; expect ? ? ? ? 0
       grade ada.zip=Blue; expect 10 4 10 10 0; grade; expect 10 4 10 10 0`);
+  });
+});
+
+describe("an answer about an entry that has a student's name", () => {
+  it.each(['Blue', 'cy'])('with %s only covers the upload that was there', async (owner) => {
+    await play(`upload ada 4; grade ada.zip=${owner}; expect 0 0 4 4 0; grade; expect 0 0 4 4 0
+      upload ada 10; grade; expect ? ? ? ? 0
+      grade ada.zip=Red; expect 10 10 4 4 0; grade; expect 10 10 4 4 0`);
+  });
+
+  it('with ignore only covers the upload that was there', async () => {
+    await play(`upload ada 10; upload cy 7; grade ada.zip=ignore; grade; expect 0 0 7 7 0
+      upload ada 4; grade; expect 4 4 7 7 0`);
+  });
+
+  it('with ignore keeps the upload that the ignored one had replaced', async () => {
+    await play(`upload ada 4; upload cy 7; grade; upload ada 10 signed cy, dee; grade
+      grade ada.zip=ignore; expect 4 4 7 7 0; grade; expect 4 4 7 7 0`);
+  });
+
+  it('with ignore still covers a file that stays beside a new one in a folder', async () => {
+    await play(`upload ada/first 10; upload cy 7; grade ada=ignore; expect 0 0 7 7 0
+      upload ada/second 4; grade; expect 4 4 7 7 0`);
+  });
+
+  it('can be changed from ignore to a team', async () => {
+    await play(`upload ada 10; upload eve 7; grade ada.zip=ignore; grade
+      grade ada.zip=Blue; expect 0 0 10 10 7; grade; expect 0 0 10 10 7`);
+  });
+
+  it('says why the former owners lose their points', async () => {
+    const week = await play('upload ada 4; grade');
+    const { out } = await week.answer('ada.zip=Blue');
+    expect(out.replace(/\s+/g, ' ')).toContain('its file now only counts for other students');
+  });
+});
+
+it.each([
+  ['Red', '10 10 7 7 0'],
+  ['ignore', '0 0 7 7 0'],
+])('lets NAME=%s stay with a name that matches nobody', async (answer, grades) => {
+  await play(`upload otter 4; upload cy 7; grade otter.zip=${answer}
+    upload otter 10; grade; expect ${grades}`);
+});
+
+describe('emailed work', () => {
+  async function addEmail(week: TeamWeek, name: string, signed?: string) {
+    await week.getWeek(2).upload({ name, points: 10, ...(signed && { signed }) });
+    return week.run('add', 'ada', `in-2/${name}`, '--submitted', '2020-03-10 11:00');
+  }
+
+  it.each([
+    ['mail.zip', 'ada, cy, dee'],
+    ['Ada Abel + Cy Cole + Dee Dorn.zip', undefined],
+  ])('is asked about if %s names other authors than the roster', async (name, signed) => {
+    const week = await play('upload ben 4; grade');
+    const { code, out } = await addEmail(week, name, signed);
+    expect([code, await week.readGrades()]).toEqual([1, '10 ? ? ? 0']);
+    expect(out).toMatch(/npx course class grade --out .*week-1/);
+    await week.answer(`${name}=named`);
+    expect(await week.readGrades()).toBe('10 4 10 10 0');
+  });
+
+  it("is asked about in a copy that it's merged into", async () => {
+    const week = await play('upload ben 4; grade');
+    await addEmail(week.copyTo('kim'), 'mail.zip', 'ada, cy, dee');
+    const { code, out } = await week.run('merge', 'kim');
+    expect([code, await week.readGrades()]).toEqual([1, '10 ? ? ? 0']);
+    expect(out).toContain("--answer 'mail.zip=named'");
+  });
+
+  it('needs no answer if it names the team of the roster', async () => {
+    const week = await play('upload ben 4; grade');
+    expect(await addEmail(week, 'mail.zip', 'ada, ben')).toMatchObject({ code: 0 });
+    expect(await week.readGrades()).toBe('10 10 0 0 0');
   });
 });
 

@@ -59,6 +59,12 @@ export const stories: Readonly<Record<string, string>> = {
     ${five}; upload ada 10 signed ada, ben; upload dee 4; grade; expect 10 ? ? 4 4
     grade ada.zip=named; expect 10 10 0 4 4`,
 
+  "a student uploads another team's archive, and then her own team's": `
+    ${five}; upload ada 4 signed dee, eve; grade; expect ? ? ? ? ?
+    grade ada.zip=named; expect 0 0 0 4 4
+    upload ada 10 signed ada; grade; expect ? ? ? ? ?; grade ada.zip=Red; expect 10 10 10 4 4
+    upload ada 9; grade; expect 10 10 10 4 4`,
+
   // The roster is corrected
   'a student joins a marked team': `
     roster Red: ada ben, cy; upload Red 10; grade; override Red 5
@@ -130,6 +136,13 @@ export const stories: Readonly<Record<string, string>> = {
     ${five}; upload ada 4; grade; override Red 3; ${adaLeaves}; confirm current
     grade ada.zip=ada,ben,cy; upload ben 10; grade; expect 3 ? ? 0 0
     override Red 9; expect 3 9 9 0 0`,
+
+  'the uploader resubmits, and moves before the next grading': `
+    ${five}; upload ada 4; upload dee 7; grade; upload ada 10; ${adaMoves}; confirm current
+    expect ? ? ? ? ?; grade authors=saved; expect 10 10 10 7 7`,
+  'two teams swap their names before one of them pushes': `
+    ${five}; push Red 4; push Blue 7; grade; roster Blue: ada ben cy, Red: dee eve; push Red 10
+    confirm current; expect ? ? ? ? ?; grade authors=saved; expect 10 10 10 7 7`,
 
   // Teams merge and split
   'two marked teams merge': `

@@ -10,7 +10,11 @@ import {
   exercise,
   formatNames,
   formatSeating,
+  hourMs,
+  isStudent,
   type Seating,
+  type Student,
+  type Team,
   type Upload,
   type Week,
 } from './school.ts';
@@ -78,9 +82,11 @@ export class Desk {
 
   /** Writes the submissions, in which a later upload replaces an earlier one of the same name. */
   writeSubmissions(week: Week, uploads: readonly Upload[]): string {
-    const latest = [...new Map(uploads.map((one) => [one.name, one])).values()];
-    if (week.rules.delivery === 'download') {
-      const files = Object.fromEntries(latest.map((one) => [one.name, pack(week, one)]));
+    const { delivery } = week.rules;
+    const latest = listLatest(week, uploads);
+    if (delivery !== 'folder') {
+      const inner = delivery === 'Moodle download' ? '/hand-in.zip' : '';
+      const files = Object.fromEntries(latest.map((one) => [one.name + inner, pack(week, one)]));
       return this.#write(`downloads/${week.nowMs}.zip`, zip(files, week.nowMs), week.nowMs);
     }
     const folder = `submissions/week-0${week.number}`;
@@ -101,6 +107,30 @@ export class Desk {
     if (modifiedMs) utimesSync(path, modifiedMs / 1000, modifiedMs / 1000);
     return name;
   }
+}
+
+/** Names an upload's entry as the week's platform does. */
+export function getEntryName(week: Week, source: Student | Team): string {
+  const { delivery, attempts } = week.rules;
+  const all = [...week.received, ...week.waiting];
+  const copies = all.filter((one) => one.source === source).length;
+  if (delivery === 'Moodle download')
+    return `${source.name}_${source.account}_assignsubmission_file`;
+  if (delivery === 'Canvas download') {
+    const words = source.name.toLowerCase().split(' ');
+    const name = (isStudent(source) ? words.reverse() : words).join('');
+    const serial = Math.round((week.nowMs - week.dueMs) / hourMs) + 600_000;
+    return `${name}_${source.account}_${serial}_hand-in${copies > 0 ? `-${copies}` : ''}.zip`;
+  }
+  // Overwriting a file in a plain folder deletes an attempt, which matters if the best one counts.
+  const keepsCopies = delivery === 'folder' && attempts === 'best' && copies > 0;
+  return keepsCopies ? `${source.name} (${copies + 1}).zip` : `${source.name}.zip`;
+}
+
+/** Leaves out the uploads that a later one has replaced. Canvas gives that one another name. */
+export function listLatest({ rules }: Week, uploads: readonly Upload[]): Upload[] {
+  const getKey = (one: Upload) => (rules.delivery === 'Canvas download' ? one.source : one.name);
+  return [...new Map(uploads.map((one) => [getKey(one), one])).values()];
 }
 
 /** Packs an upload as `hand-in` does. */

@@ -1,4 +1,5 @@
 // Everything that can happen in a week. An event returns false if there's no occasion for it.
+import { getEntryName, listLatest } from './desk.ts';
 import { formatOwners } from './questions.ts';
 import {
   dayMs,
@@ -48,7 +49,25 @@ export const events = {
     const { week, pick } = teacher;
     const source = pick(week.students);
     const name = `email-${week.received.length}.zip`;
-    await teacher.addEmail(write(teacher, source, { name, source }));
+    await teacher.addEmail(write(teacher, source, { name, source, ...sign(teacher, source) }));
+  },
+  "an upload of another team's archive": async (teacher) => {
+    const { week, pick } = teacher;
+    const sender = await submitWrongArchive(teacher);
+    if (!sender) return false;
+    await teacher.grade([], 'current', false);
+    if (!week.seating.has(sender) || pick([true, false, false])) return true;
+    submit(teacher, sender, sender);
+    return teacher.download();
+  },
+  'a wrong archive is ignored, and then replaced': async (teacher) => {
+    const { week } = teacher;
+    const sender = await submitWrongArchive(teacher, false);
+    if (!sender) return false;
+    await teacher.ignore(week.received.at(-1)!);
+    await teacher.download();
+    submit(teacher, sender, sender);
+    return teacher.download();
   },
   'a sender moves': (teacher) => move(teacher, listSenders(teacher)),
   'another member moves': (teacher) =>
@@ -142,22 +161,33 @@ export const events = {
 export type EventName = keyof typeof events;
 
 /** Has a student upload what their team has written, under their own name or the team's. */
-export function submit(teacher: Teacher, student: Student): void {
+export function submit(teacher: Teacher, student: Student, sender?: Student): void {
   const { week, pick, tally } = teacher;
   const team = week.rules.isIndividual ? undefined : week.seating.get(student);
-  const source = pick([student, student, team ?? student]);
-  const fileName = `${source.name}.zip`;
-  // Overwriting a file in a plain folder deletes an attempt, which matters if the best one counts.
-  const keepsCopies = week.rules.delivery === 'folder' && week.rules.attempts === 'best';
-  const copies = [...week.received, ...week.waiting].filter((one) => one.source === source).length;
-  const name = keepsCopies && copies > 0 ? `${source.name} (${copies + 1}).zip` : fileName;
+  const source = sender ?? pick([student, student, team ?? student]);
+  const name = getEntryName(week, source);
   tally.count(
     isStudent(source) ? "an upload under a student's name" : "an upload under a team's name",
   );
   if (week.received.some((one) => one.name === name))
     tally.count(`a replaced file in a ${week.rules.delivery}`);
+  else if (week.received.some((one) => one.source === source))
+    tally.count(`a resubmission in a ${week.rules.delivery}`);
   const upload = write(teacher, student, { name, source, ...sign(teacher, student) });
-  week.waiting = [...week.waiting.filter((one) => one.name !== name), upload];
+  week.waiting = listLatest(week, [...week.waiting.filter((one) => one.name !== name), upload]);
+}
+
+/** Has a student upload an archive that another team has written and signed. Returns the student. */
+async function submitWrongArchive(teacher: Teacher, answers = true): Promise<Student | undefined> {
+  const { week, pick } = teacher;
+  const source = pick(week.students);
+  const signature = week.listCoworkers(pick(week.students));
+  if (signature.length < 2 || signature.includes(source)) return undefined;
+  await catchUp(teacher);
+  const name = getEntryName(week, source);
+  week.waiting = [write(teacher, signature[0]!, { name, source, signature, listed: signature })];
+  await teacher.download(true, answers);
+  return source;
 }
 
 export const signatureKinds = [

@@ -19,6 +19,7 @@ interface Teacher {
   readonly exemption: Exemption;
   readonly tally: Tally;
   readonly pick: Picker;
+  predicted: ReadonlyMap<Student, number>;
   chooseAttempt(student: Student, number: string): Promise<void>;
   mergeIfMarked(target: Target): Promise<boolean>;
   runOffered(args: string[], kind: GrantKind, target: Target, value?: number): Promise<void>;
@@ -28,9 +29,22 @@ interface Teacher {
 interface Dispute {
   readonly label: string;
   readonly item: Item;
-  readonly options: readonly { answer: string; students: Student[]; reason: string }[];
-  readonly isSkippedByNamed: boolean;
+  readonly options: readonly Option[];
 }
+
+interface Option {
+  readonly answer: string;
+  readonly students: readonly Student[];
+  readonly reason: string;
+  readonly totals: ReadonlyMap<Student, number>;
+}
+
+/** How the question words each source of authors. */
+const reasons: Readonly<Record<string, RegExp>> = {
+  saved: /as before/,
+  named: /signed|named after|mentioned|submitted together/,
+  roster: /as the roster says/,
+};
 
 /** Answers one kind of question in an output, and returns the arguments for the next grading. */
 export async function answerQuestions(teacher: Teacher, text: string): Promise<string[]> {
@@ -56,44 +70,54 @@ function answerAuthors(teacher: Teacher, text: string): string[] {
   for (const { item } of disputes) exemption.answer(item);
   const listTrue = ({ options, item }: Dispute) =>
     options.filter(({ students }) => week.areSame(students, item.owners));
-  const forAll = [...text.matchAll(/authors=(\w+)(?= or|\.$)/gm)]
+  const forAll = [...text.matchAll(/authors=(\w+) .*, for all/g)]
     .map(([, source]) => source!)
     .find((source) =>
-      disputes.every(
-        (one) =>
-          listTrue(one).some(
-            ({ answer, reason }) => answer === source || reason.includes(source),
-          ) && !(source === 'named' && one.isSkippedByNamed),
-      ),
+      disputes.every((one) => listTrue(one).some(({ reason }) => reasons[source]!.test(reason))),
     );
   if (forAll && pick([true, false])) {
     tally.count('an answer for all uploads');
     return ['--answer', `authors=${forAll}`];
   }
   return disputes.flatMap((dispute) => {
-    const offered = listTrue(dispute);
-    tally.count(offered.length > 0 ? 'an offered answer' : 'an answer that lists students');
-    const answer = offered.length > 0 ? pick(offered).answer : formatOwners(week, dispute.item);
-    return ['--answer', `${dispute.label}=${answer}`];
+    const [offered, ...duplicates] = listTrue(dispute);
+    expect(duplicates, 'the choices that repeat another').toEqual([]);
+    // The course can't offer authors whom neither a roster nor an upload has ever listed.
+    const { listed, owners } = dispute.item;
+    if (listed.length > 0 && week.areSame(listed, owners))
+      expect(offered, `a true choice for "${dispute.label}"`).toBeDefined();
+    tally.count(offered ? 'an offered answer' : 'an answer that lists students');
+    if (offered && disputes.length === 1) teacher.predicted = offered.totals;
+    return ['--answer', `${dispute.label}=${offered?.answer ?? formatOwners(week, dispute.item)}`];
   });
 }
 
 function parseDisputes(week: Week, text: string): Dispute[] {
   const blocks = text.matchAll(
-    /^ {4}([^\s,][^,\n]*)(,.*)?:\n((?: {6}--answer .*\n)+)( {6}It names)?/gm,
+    /^ {4}([^\s,][^,\n]*)(,.*)?:\n((?: {6}--answer .*\n| {8}Totals.*\n)+)/gm,
   );
-  return [...blocks].map(([, label = '', carried = '', lines = '', warning]) => ({
-    label,
-    item: findItem(week, label, carried),
-    options: [...lines.matchAll(/--answer '?[^=]*=(.*?)'? {2}(.*?) \((.*)\)$/gm)].map(
-      ([, answer = '', names = '', reason = '']) => ({
-        answer,
-        students: listNamed(week, names),
-        reason,
-      }),
-    ),
-    isSkippedByNamed: warning !== undefined,
-  }));
+  const optionPattern = /--answer '?[^=]*=(.*?)'? {2}(.*?) \((.*)\)\n(?: +Totals: (.*))?/g;
+  return [...blocks]
+    .filter(([, label]) => label !== 'To answer for several at once')
+    .map(([, label = '', carried = '', lines = '']) => ({
+      label,
+      item: findItem(week, label, carried),
+      options: [...lines.matchAll(optionPattern)].map(
+        ([, answer = '', names = '', reason = '', totals = '']) => ({
+          answer,
+          students: listNamed(week, names),
+          reason,
+          totals: parseTotals(week, totals),
+        }),
+      ),
+    }));
+}
+
+function parseTotals(week: Week, text: string): Map<Student, number> {
+  const parts = [...text.matchAll(/([\d.]+) for ([^;]*)/g)];
+  return new Map(
+    parts.flatMap(([, total, names]) => listNamed(week, names!).map((one) => [one, Number(total)])),
+  );
 }
 
 /** A file name without a number means the file that has that name now. */

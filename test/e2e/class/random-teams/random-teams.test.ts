@@ -51,10 +51,13 @@ function createSeating(): Seating {
     'Gita Gupta',
     'Hugo Horn',
   ];
-  const teams: Team[] = ['Otters', 'Pandas', 'Tigers'].map((name) => ({ name }));
+  const teams: Team[] = ['Otters', 'Pandas', 'Tigers'].map((name, index) => ({
+    name,
+    account: 901 + index,
+  }));
   return new Map(
     names.map((name, index) => [
-      { name, id: String(6_100_231 + 113 * index) },
+      { name, account: 4401 + index, id: String(6_100_231 + 113 * index) },
       teams[Math.floor(index / 3)],
     ]),
   );
@@ -66,7 +69,8 @@ const firstRosters = {
   "a roster with next week's teams": ({ seating }, pick) => shuffleTeams({ pick }, seating),
   'a roster with a typo': ({ seating, students, teams }, pick) => {
     const student = pick(students);
-    const misspelled = { name: `${seating.get(student)?.name.slice(0, -1) ?? 'Lion'}z` };
+    const name = `${seating.get(student)?.name.slice(0, -1) ?? 'Lion'}z`;
+    const misspelled = { name, account: 900 };
     return new Map([...seating, [student, pick([...teams, misspelled, undefined])]]);
   },
 } satisfies Record<string, (week: Week, pick: Picker) => Seating>;
@@ -135,7 +139,7 @@ async function playSeed(seed: number, tally: Tally): Promise<void> {
     for (let number = 1; number <= weeksPerSeed; number++) {
       const rules = {
         attempts: pick(['best', 'last']),
-        delivery: pick(['folder', 'download']),
+        delivery: pick(['folder', 'download', 'Canvas download', 'Moodle download']),
         isIndividual: number > 1 && pick([true, false, false, false]),
       };
       const week = new Week(number, rules, shuffleTeams({ pick }, seating), seating);
@@ -156,6 +160,11 @@ const situations = [
   "an upload under a team's name",
   'a replaced file in a folder',
   'a replaced file in a download',
+  'a replaced file in a Moodle download',
+  'a resubmission in a Canvas download',
+  'an ignored upload',
+  'a question about an email',
+  'predicted totals',
   'a week in which the best attempt counts',
   'a week in which the last attempt counts',
   'an individual week',

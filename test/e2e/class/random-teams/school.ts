@@ -5,12 +5,15 @@ export const dayMs = 24 * hourMs;
 export const exercise = 'start/warm-up';
 
 export interface Student {
+  /** Their number on the learning platform. */
+  readonly account: number;
   /** Never changes, so that the test can find them in any output. */
   readonly name: string;
   id: string;
 }
 
 export interface Team {
+  readonly account: number;
   name: string;
 }
 
@@ -70,8 +73,8 @@ export interface WeekRules {
   readonly attempts: 'best' | 'last';
   /** In an individual week, everyone works alone, although the roster still has teams. */
   readonly isIndividual: boolean;
-  /** A plain folder is refilled in place. A download is a new archive each time. */
-  readonly delivery: 'folder' | 'download';
+  /** A plain folder is refilled in place. The others are a new archive each time. */
+  readonly delivery: 'folder' | 'download' | 'Canvas download' | 'Moodle download';
 }
 
 export class Week {
@@ -79,6 +82,8 @@ export class Week {
   readonly received: Upload[] = [];
   /** The uploads that are waiting for the next download. */
   waiting: Upload[] = [];
+  /** The uploads that the teacher has thrown out. They count for no one. */
+  readonly ignored = new Set<Item>();
   /** Every team's points and extension, oldest first. */
   readonly teamGrants: (Grant & { readonly kind: GrantKind })[] = [];
   readonly dueMs: number;

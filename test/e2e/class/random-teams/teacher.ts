@@ -32,6 +32,8 @@ export class Teacher {
   readonly exemption: Exemption;
   /** The uploads that are in the submissions, as opposed to emailed. */
   readonly downloaded: Upload[] = [];
+  /** The totals that the question showed for the answer that's about to be given. */
+  predicted: ReadonlyMap<Student, number> = new Map();
   #unmerged: CopiedMark | undefined;
   #grades = new Map<string, number | null>();
   #isGraded = false;
@@ -63,7 +65,7 @@ export class Teacher {
   }
 
   /** Grades the uploads that are waiting. Some platforms leave out a dropout's. */
-  async download(keepsDropouts = true): Promise<void> {
+  async download(keepsDropouts = true, answers = true): Promise<void> {
     const { week, desk } = this;
     week.nowMs += 2 * hourMs;
     if (week.waiting.length > 0) await this.#dropChoices();
@@ -77,7 +79,15 @@ export class Teacher {
       : ['--roster', 'roster.csv', '--assignment', desk.writeAssignment(week)];
     for (const { item } of week.teamGrants) this.exemption.add(item!);
     this.#isGraded = true;
-    await this.grade([desk.writeSubmissions(week, listed), ...setup]);
+    const args = [desk.writeSubmissions(week, listed), ...setup];
+    await (answers ? this.grade(args) : this.#runGrade(args, 'current'));
+  }
+
+  async ignore(upload: Upload): Promise<void> {
+    this.week.ignored.add(upload);
+    this.exemption.answer(upload);
+    this.tally.count('an ignored upload');
+    await this.grade(['--answer', `${upload.name}=ignore`]);
   }
 
   async addEmail(upload: Upload): Promise<void> {
@@ -85,7 +95,10 @@ export class Teacher {
     this.#receive(upload);
     const file = this.desk.writeEmail(this.week, upload);
     const time = new Date(upload.submittedMs).toISOString();
-    await this.#run(['add', upload.source.name, file, '--submitted', time]);
+    const { text } = await this.#run(['add', upload.source.name, file, '--submitted', time]);
+    if (!text.includes(`${upload.name}=`)) return;
+    this.tally.count('a question about an email');
+    await this.grade(await answerQuestions(this, text));
   }
 
   /** Edits the roster for this week, and grades. */
@@ -211,6 +224,12 @@ export class Teacher {
     if (!this.#isGraded) return output;
     this.#hasOpenQuestions ||= output.text.includes('Questions for you');
     this.#grades = await this.desk.readGrades(week);
+    for (const [{ name }, total] of this.predicted) {
+      // Another question can still hold the grade.
+      expect(this.#grades.get(name) ?? total, `the predicted total of ${name}`).toBe(total);
+      tally.count('predicted totals');
+    }
+    this.predicted = new Map();
     for (const student of week.students) {
       tally.count(`${this.#judgeGrade(student)} grades`);
     }

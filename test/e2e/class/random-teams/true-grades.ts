@@ -22,7 +22,7 @@ export function findMark(week: Week, student: Student): Grant | undefined {
 /** Returns the last or the best of the uploads that a student wrote. Of equals, it's the oldest. */
 export function findCountedWork(week: Week, student: Student): Upload | undefined {
   const written = week.received
-    .filter(({ owners }) => owners.includes(student))
+    .filter((one) => one.owners.includes(student) && !week.ignored.has(one))
     .toSorted((a, b) => a.submittedMs - b.submittedMs);
   if (week.rules.attempts === 'last') return written.at(-1);
   const getPoints = (upload: Upload) => getEarnedPoints(week, student, upload);
