@@ -17,6 +17,7 @@ import {
   type Team,
   type Upload,
   type Week,
+  writingMs,
 } from './school.ts';
 
 const catalog = readCatalog(courseRoot);
@@ -120,7 +121,8 @@ export function getEntryName(week: Week, source: Student | Team): string {
     const words = source.name.toLowerCase().split(' ');
     const name = (isStudent(source) ? words.reverse() : words).join('');
     const serial = Math.round((week.nowMs - week.dueMs) / hourMs) + 600_000;
-    return `${name}_${source.account}_${serial}_hand-in${copies > 0 ? `-${copies}` : ''}.zip`;
+    const late = week.nowMs + writingMs > week.dueMs ? 'LATE_' : '';
+    return `${name}_${late}${source.account}_${serial}_hand-in${copies > 0 ? `-${copies}` : ''}.zip`;
   }
   // Overwriting a file in a plain folder deletes an attempt, which matters if the best one counts.
   const keepsCopies = delivery === 'folder' && attempts === 'best' && copies > 0;

@@ -14,6 +14,7 @@ import {
   type Target,
   type Team,
   type Upload,
+  writingMs,
 } from './school.ts';
 import type { Teacher } from './teacher.ts';
 import { findCountedWork, findMark } from './true-grades.ts';
@@ -219,7 +220,7 @@ function write(
 ): Upload {
   const points = pick([4, 7, 10]);
   const versions = [...week.received, ...week.waiting].filter((one) => one.points === points);
-  week.nowMs += 2 * hourMs;
+  week.nowMs += writingMs;
   const upload = {
     owners: week.listCoworkers(student),
     signature: [],

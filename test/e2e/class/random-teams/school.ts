@@ -2,6 +2,8 @@
 
 export const hourMs = 3_600_000;
 export const dayMs = 24 * hourMs;
+/** How far each upload moves the clock. */
+export const writingMs = 2 * hourMs;
 export const exercise = 'start/warm-up';
 
 export interface Student {
