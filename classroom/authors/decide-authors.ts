@@ -40,8 +40,10 @@ export function decideAuthors(
       ? decideFirst(next, context)
       : revise(upload, next, false, context);
   if (!upload.decidedBy) return disputeMove(upload, next, context) ?? decideFirst(next, context);
-  const hasLostTeam = isPlain(upload) && needsGroups(next, context);
-  return hasLostTeam ? decideFirst(next, context) : review(upload, next, context);
+  // A sender who joins one of the week's teams has moved, whether or not `--groups` is known yet.
+  const hasJoined = next.team !== upload.team && context.before?.hasTeams();
+  const awaitsGroups = isPlain(upload) && !hasJoined && needsGroups(next, context);
+  return awaitsGroups ? decideFirst(next, context) : review(upload, next, context);
 }
 
 /**

@@ -31,6 +31,10 @@ export class RosterTeams {
     return this.#teams.has(id);
   }
 
+  hasTeams(): boolean {
+    return this.#members.size > 0;
+  }
+
   /** Returns the name of a student's team, or an empty string if they have none. */
   getTeam(id: string): string {
     return this.#teams.get(id) ?? '';

@@ -133,7 +133,11 @@ function followAuthors(
   const getId = (id: string): string => ids.get(id) ?? change.getCurrentId(id);
   const isAnotherWeek =
     stored.rules !== null && isDifferentAssignment(stored.rules, options.assignment);
-  const hasNewMeaning = describeTeamSettings(stored) !== describeTeamSettings(options);
+  // What was decided without `--groups` didn't depend on it, unless the groups passed for sections.
+  const isConfirmed =
+    !stored.groups && options.groups === 'teams' && stored.learners.some(({ group }) => group);
+  const before = describeTeamSettings(isConfirmed ? { ...stored, groups: 'teams' } : stored);
+  const hasNewMeaning = before !== describeTeamSettings(options);
   const uploads = stored.authors.map((upload) => {
     const startsOver =
       isAnotherWeek || (hasNewMeaning && upload.decidedBy === 'evidence' && !upload.isDisputed);

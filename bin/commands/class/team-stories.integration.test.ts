@@ -43,6 +43,18 @@ it('asks whose work it is if a file is named after another team than its sender'
     grade ada-Blue.zip=ada,dee,eve; expect 10 0 0 10 10`);
 });
 
+it.each([[[]], [['--groups', 'teams']]])(
+  'asks about a solo upload whose sender joins a team before --groups is known, with %j',
+  async (options) => {
+    const week = await play('roster Red: ada ben, cy; upload Red 4; upload cy 7');
+    expect(await week.gradeFirst()).toMatchObject({ code: 0 });
+    week.setRoster('Red: ada ben cy');
+    await week.run('grade', '--answer', 'roster=current', ...options);
+    await week.run('grade', '--groups', 'teams');
+    await week.play('expect ? ? ?; grade cy.zip=saved; expect 4 4 7');
+  },
+);
+
 describe("last week's --groups", () => {
   async function gradeSecondWeek(groups: string, uploads: string): Promise<TeamWeek> {
     const first = await play(`${five}; upload ada 1; upload dee 2`);
