@@ -1,20 +1,11 @@
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import {
-  afterAll,
-  afterEach,
-  beforeAll,
-  beforeEach,
-  describe,
-  expect,
-  it,
-  onTestFinished,
-  vi,
-} from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { GradingProcess } from '../../../classroom/grading/grading-process.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/index.ts';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
 
@@ -80,9 +71,7 @@ beforeAll(async () => {
   await gradeAnew();
 });
 beforeEach(() => {
-  folder = mkdtempSync(join(root, 'test '));
-  // A class reads the weeks beside it, so those of earlier tests would slow it down.
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  folder = createTempDir('test ', root);
   cpSync(join(root, 'graded'), folder, { recursive: true, preserveTimestamps: true });
 });
 afterEach(() => {

@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { AdjustmentLog, adjustmentTables } from '../../../classroom/store/adjustment-log.ts';
 import {
   findPostgres,
@@ -20,6 +20,7 @@ import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
 
@@ -76,9 +77,7 @@ beforeAll(async () => {
   await gradeAnew('teacher');
 });
 beforeEach(() => {
-  folder = mkdtempSync(join(root, 'test '));
-  // A class reads the weeks beside it, so those of earlier tests would slow it down.
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  folder = createTempDir('test ', root);
   copy('../graded', '.');
   copy('teacher', 'kim');
 });

@@ -2,12 +2,13 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { OpenedClass } from '../../../classroom/opened-class.ts';
 import { Facts } from '../../../classroom/store/facts.ts';
 import { writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { builtFile } from '../../../grader/hosting.ts';
 import { isWindows } from '../../../platform/index.ts';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { readClass } from './change-class.ts';
 
@@ -25,9 +26,7 @@ beforeAll(async () => {
   await run(grade);
 });
 beforeEach(() => {
-  folder = mkdtempSync(join(root, 'test '));
-  // A class reads the weeks beside it, so those of earlier tests would slow it down.
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  folder = createTempDir('test ', root);
   cpSync(join(root, 'graded'), folder, { recursive: true });
 });
 afterEach(() => {

@@ -1,19 +1,10 @@
 import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import {
-  afterAll,
-  afterEach,
-  beforeAll,
-  beforeEach,
-  describe,
-  expect,
-  it,
-  onTestFinished,
-  vi,
-} from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
 
@@ -78,9 +69,7 @@ beforeAll(async () => {
   expect(await gradeFirst('week-1')).toMatchObject({ code: 0 });
 });
 beforeEach(() => {
-  folder = mkdtempSync(join(root, 'test '));
-  // A class reads the weeks beside it, so those of earlier tests would slow it down.
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  folder = createTempDir('test ', root);
   cpSync(join(root, 'graded'), folder, { recursive: true });
 });
 afterEach(() => vi.unstubAllEnvs());

@@ -1,21 +1,12 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import {
-  afterAll,
-  afterEach,
-  beforeAll,
-  beforeEach,
-  describe,
-  expect,
-  it,
-  onTestFinished,
-  vi,
-} from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { applyMarkRequest } from '../../../classroom/marking/apply-mark-request.ts';
 import { getWorkView } from '../../../classroom/marking/marking-view.ts';
 import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
+import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
 
@@ -67,9 +58,7 @@ beforeAll(async () => {
   expect(await grade('week', '--groups', 'teams')).toMatchObject({ code: 0 });
 });
 beforeEach(() => {
-  folder = mkdtempSync(join(root, 'test '));
-  // A class reads the weeks beside it, so those of earlier tests would slow it down.
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  folder = createTempDir('test ', root);
   cpSync(join(root, 'graded'), folder, { recursive: true });
 });
 afterEach(() => vi.unstubAllEnvs());
