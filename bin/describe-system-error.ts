@@ -30,9 +30,10 @@ const systemErrors: Readonly<Record<string, readonly [problem: string, fix: stri
     "Your cluster couldn't complete the operation.",
     'Find out why (npx course cluster status)',
   ],
-  SQLITE_BUSY: [
-    "Another command is using this class, or its directory is on a network drive that doesn't support locking.",
-    'Wait for the other command to finish or, on a network drive, choose a local output directory',
+  SQLITE_BUSY: ['Another command is using this class.', 'Wait for it to finish'],
+  ENOLCK: [
+    "This disk doesn't support file locks, which a class needs.",
+    'Keep the output directory on a local disk',
   ],
 };
 

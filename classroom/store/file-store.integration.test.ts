@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { openFileCopy, openFileStore } from './file-store.ts';
+import { requireLocks } from './require-locks.ts';
 import { type StoreFixture, testClassStore } from './testing/store-tests.ts';
 
 async function createTestClass(): Promise<StoreFixture> {
@@ -44,6 +45,16 @@ describe('file store', () => {
       database.run("insert into facts values ('padding', ?)", 'x'.repeat(200_000)),
     );
     await expect(write.finally(close)).rejects.toMatchObject({ code: 'SQLITE_FULL' });
+  });
+
+  it("doesn't mistake another command's lock for a disk without locks", async () => {
+    const out = createTempDir('week ');
+    const { tables, close } = openFileStore(out);
+    const files = readdirSync(out);
+    await tables.run('begin exclusive');
+    expect(() => requireLocks(join(out, 'class.db'))).not.toThrow();
+    expect(readdirSync(out)).toEqual(files);
+    await close();
   });
 
   it("names a file that it can't open", () => {

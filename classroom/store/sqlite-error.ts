@@ -12,6 +12,9 @@ const codeNames: Readonly<Record<number, string>> = {
   14: 'SQLITE_CANTOPEN',
   26: 'SQLITE_NOTADB',
   1544: 'SQLITE_READONLY_DIRECTORY',
+  // SQLITE_IOERR_RDLOCK and SQLITE_IOERR_LOCK: the file system doesn't implement locks.
+  2314: 'ENOLCK',
+  3850: 'ENOLCK',
 };
 
 /** Sets the error's `code`, and returns the error. An extended code's low byte is its primary code. */

@@ -4,6 +4,7 @@ import { courseVersion } from '../../grader/index.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import type { Row } from './database.ts';
 import { authorsVersion, initialSchema, migrations } from './migration/sqlite-tables.ts';
+import { requireLocks } from './require-locks.ts';
 import { nameSqliteError, withSqliteCodes } from './sqlite-error.ts';
 
 /** A write waits for every reader, and rendering a large class's report reads for a while. */
@@ -123,6 +124,7 @@ export class StoreFile {
   switchToRollbackJournal(): void {
     const journal = `${this.path}-journal`;
     const hadJournal = existsSync(journal);
+    requireLocks(this.path);
     try {
       this.exec('pragma journal_mode = truncate');
     } catch (error) {

@@ -1,7 +1,16 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  cpSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { OpenedClass } from '../../../classroom/opened-class.ts';
 import { Facts } from '../../../classroom/store/facts.ts';
@@ -45,6 +54,24 @@ it.each([grade, 'report --out week', 'term week', 'merge ../graded/week --out we
     );
   },
 );
+
+it.each([
+  { command: grade, errcode: 5 },
+  { command: grade.replace('--out week', '--out new'), errcode: 5 },
+  { command: 'comment ada Hello --out week', errcode: 5 },
+  { command: 'report --out week', errcode: 3850 },
+])('says at once that a disk has no file locks in `$command`', async ({ command, errcode }) => {
+  let waitedMs = 0;
+  const { exec } = DatabaseSync.prototype;
+  vi.spyOn(DatabaseSync.prototype, 'exec').mockImplementation(function (this: DatabaseSync, sql) {
+    if (!this.location()?.startsWith(realpathSync(folder))) return exec.call(this, sql);
+    // For ENOLCK, SQLite waits and reports SQLITE_BUSY. For ENOSYS, it reports SQLITE_IOERR_LOCK.
+    if (errcode === 5) waitedMs += Number(this.prepare('pragma busy_timeout').get()!.timeout);
+    throw Object.assign(new Error('database is locked'), { errcode });
+  });
+  expect(await run(command)).toMatchObject(failure("This disk doesn't support file locks"));
+  expect(waitedMs).toBe(0);
+});
 
 it("keeps the old rules and students if a run can't store its questions", async () => {
   const before = await readGrades();
