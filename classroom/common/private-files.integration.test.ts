@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { chmodSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { chmodSync, mkdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { runCourseInProcess } from '../../bin/testing/run-course-in-process.ts';
@@ -54,6 +54,18 @@ describe.skipIf(process.platform === 'win32')("a class's files", () => {
     expect(['results/week', 'grades.csv', 'results'].map(getMode)).toEqual([0o700, 0o700, 0o755]);
   });
 
+  it.each([
+    'export --out results/week --format csv',
+    'term results/week --format csv',
+    'grade --out results/week --dry-run',
+    'grade --out results/week --sandbox auto --preview',
+  ])('are closed by `%s`, which only reads them', async (command) => {
+    await grade();
+    chmodSync(join(dir, 'results/week'), 0o755);
+    expect(await run(command)).toMatchObject({ code: 0 });
+    expect(getMode('results/week')).toBe(0o700);
+  });
+
   it('include the download of a run that is rejected', async () => {
     await writeZip(join(dir, 'all.zip'), { 'ada/a.ts': 'a', 'ben/a.ts': 'b' });
     expect(await grade('all.zip --answer nothing=here')).toMatchObject({ code: 2 });
@@ -66,5 +78,8 @@ describe.skipIf(process.platform === 'win32')("a class's files", () => {
     chmodSync(join(dir, 'results/week'), 0o775);
     await grade();
     expect(getMode('results/week')).toBe(0o770);
+    symlinkSync('results/week', join(dir, 'link'));
+    expect(await run('export --out link --format csv')).toMatchObject({ code: 0 });
+    expect(getMode('results/week'), 'after a read through a link').toBe(0o770);
   });
 });

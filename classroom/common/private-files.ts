@@ -1,6 +1,6 @@
 // Grades, feedback and students' code are private to the teacher, even on a shared computer.
 
-import { chmodSync, mkdirSync, statSync } from 'node:fs';
+import { chmodSync, mkdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 
 const setgidBit = 0o2000;
@@ -21,9 +21,10 @@ export function preparePrivateFile(path: string): number {
   return getPrivateMask(path) & 0o666;
 }
 
-function restrictToOwner(path: string): void {
+/** Closes an existing file or folder to other users, if we're allowed to. */
+export function restrictToOwner(path: string): void {
   const mode = statSync(path).mode & 0o7777;
-  const restricted = mode & getPrivateMask(path);
+  const restricted = mode & getPrivateMask(realpathSync(path));
   // A sticky folder, such as /tmp, is everyone's.
   if (restricted === mode || mode & stickyBit) return;
   try {

@@ -6,7 +6,7 @@ import { courseVersion } from '../../grader/index.ts';
 import { writeAtomically } from '../../platform/atomic-write.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { fileExists } from '../common/file-errors.ts';
-import { createPrivateFolder } from '../common/private-files.ts';
+import { createPrivateFolder, restrictToOwner } from '../common/private-files.ts';
 import type { ClassStore } from './class-store.ts';
 import {
   archiveClassFile,
@@ -90,6 +90,8 @@ async function openUnchanged(
   options: StoreOptions,
   open: (database: ClassDatabase, id: string) => Promise<ClassStore>,
 ): Promise<ClassStore> {
+  // Older releases left a week open to other users, and a finished week is only ever read.
+  restrictToOwner(out);
   const location = readLocation(out);
   if (!location) return validate(openFileCopy(out));
   const database = await connect(location, options);
