@@ -43,7 +43,7 @@ import {
 } from './setup/input-files.ts';
 import { assertNoLostWork } from './setup/lost-work.ts';
 import { assertNoAssignmentNamed, describeMissingAssignment } from './setup/missing-assignment.ts';
-import { omitNewerExercises } from './setup/newer-exercises.ts';
+import { checkOmittedExercises, omitNewerExercises } from './setup/newer-exercises.ts';
 import { loadPreviousRun, type PreviousRun } from './setup/previous-run.ts';
 import { markRepeatedCells } from './setup/repeated-cells.ts';
 import {
@@ -255,6 +255,7 @@ export class ClassRun {
       );
       const parsed = parseAssignmentFile(this.#assignmentFile, this.catalog);
       this.assignment = omitNewerExercises(parsed, this.#assignmentFile, this.previous);
+      checkOmittedExercises(this.assignment, this.#assignmentFile, this.previous);
       this.#omittedCount = parsed.exercises.length - this.assignment.exercises.length;
       if (!this.#rosterFile) return;
       const { dir } = this.#submissions;

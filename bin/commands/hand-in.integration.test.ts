@@ -148,6 +148,22 @@ it('reports the assigned goals, and no others, to the teacher', async () => {
   });
 });
 
+it('reports the goals of an assignment that has no exercises', async () => {
+  const run = (command: string) => runCourseInProcess(folder, command.split(' '));
+  write('only-goals/assignment.json', JSON.stringify({ exercises: [], goals: ['bank'] }));
+  const handIn = 'hand-in --assignment only-goals/assignment.json --out only-goals/ada.zip';
+  expect(await run(handIn)).toMatchObject({ code: 0 });
+  expect((await run(handIn)).out).not.toContain('previous');
+  expect(await run('class grade only-goals --out no-points --sandbox auto')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('submitted 1, not submitted 0'),
+  });
+  const { learners } = JSON.parse((await run('class export --out no-points --format json')).out);
+  expect(learners).toMatchObject([{ selfReportedGoals: { bank: 'not reached' } }]);
+  for (const page of ['index.html', 'feedback/ada.md'])
+    expect(readFileSync(join(folder, 'no-points', page), 'utf8')).not.toContain('contains no');
+});
+
 it('`class grade` finds every submission, however the LMS names and nests it', async () => {
   const archive = join(workspace, name);
   const classFolder = join(folder, 'class');

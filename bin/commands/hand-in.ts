@@ -63,7 +63,7 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
   const assignment = await findAssignment(session, options.assignment);
   const exercises = assignment?.exercises.map(({ exercise }) => exercise) ?? session.catalog;
   const started = exercises.filter((exercise) => isStarted(workspace, exercise));
-  if (started.length === 0)
+  if (started.length === 0 && exercises.length > 0)
     throw new UsageError(
       assignment
         ? t('You haven\'t started any exercise from "{title}" in {dir}.', {

@@ -155,6 +155,19 @@ export function parseAssignment(
   };
 }
 
+/**
+ * Checks an assignment that omits `exercises`, and so covers the whole course. Throws
+ * ClassInputError if it picks lessons or goals, because its author probably meant only those.
+ */
+export function assertWholeCourseIsMeant(assignment: Assignment, path: string): void {
+  const field = (['goals', 'lessons'] as const).find((name) => assignment[name]?.length);
+  if (!field) return;
+  throw new ClassInputError(
+    `${path}: ${field} is set, but exercises is not, so all ${assignment.exercises.length} exercises would count.`,
+    'List the exercises to grade, or add "exercises": [] to grade none.',
+  );
+}
+
 /** Returns the folder that an assignment's `answerKeys` points to, which may be missing. */
 export function parseAnswerKeysDir(text: string, path: string): string | undefined {
   const { answerKeys } = parseValidatedJson(AssignmentSchema, text, path);

@@ -1,5 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
-import { parseAssignment } from './assignment.ts';
+import { assertWholeCourseIsMeant, parseAssignment } from './assignment.ts';
 
 const teacherOnlyFields = ['excused', 'answerKeys'] as const;
 
@@ -11,8 +11,9 @@ export function copyForLearners(
   { text, path }: { readonly text: string; readonly path: string },
   catalog: readonly Exercise[],
 ): string {
-  parseAssignment(text, path, catalog);
+  const assignment = parseAssignment(text, path, catalog);
   const config = JSON.parse(text) as Record<string, unknown>;
+  if (!config.exercises) assertWholeCourseIsMeant(assignment, path);
   for (const field of teacherOnlyFields) delete config[field];
   return `${JSON.stringify(config, null, 2)}\n`;
 }

@@ -65,6 +65,7 @@ export function hasOnlyUnrelatedFiles(
   );
   return (
     hasSomething &&
+    exercises.length > 0 &&
     attempts.every((attempt) =>
       [...findExerciseFiles(attempt, exercises).values()].every(
         (result) => 'missing' in result && result.missing === 'not-submitted',

@@ -85,7 +85,11 @@ type Issue = readonly [exercise: string, text: string];
 function* listIssues({ learner, cells, excused, choice }: GradebookRow): Generator<Issue> {
   if (excused) return;
   if (learner.problem) yield ['', `Can't be read: ${learner.problem}.`];
-  else if (learner.entry !== null && cells.every(({ status }) => status === 'not-submitted'))
+  else if (
+    learner.entry !== null &&
+    cells.length > 0 &&
+    cells.every(({ status }) => status === 'not-submitted')
+  )
     yield ['', 'The entry contains no exercise files.'];
   for (const remark of learner.remarks) yield ['', remark];
   for (const { exercise, aside } of cells) {

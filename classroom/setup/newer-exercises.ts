@@ -1,5 +1,6 @@
-import type { Assignment } from '../assignment/assignment.ts';
+import { type Assignment, assertWholeCourseIsMeant } from '../assignment/assignment.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
+import { shortenPath } from '../common/shorten-path.ts';
 import { coversEarlyRelease } from '../store/migration/unsaved-setup.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import { type InputFile, readSavedCopy } from './input-files.ts';
@@ -19,6 +20,21 @@ export function omitNewerExercises(
   const exercises = assignment.exercises.filter(({ exercise }) => graded.has(exercise.id));
   const kept = { ...assignment, exercises };
   return isDifferentAssignment(previous.rules, kept) ? assignment : kept;
+}
+
+/**
+ * Throws ClassInputError if the file may cover the whole course by accident. A week that's already
+ * graded that way keeps its exercises.
+ */
+export function checkOmittedExercises(
+  assignment: Assignment,
+  file: InputFile | undefined,
+  previous: PreviousRun | null,
+): void {
+  if (!file || listsExercises(file)) return;
+  if (previous && wasWholeCourse(previous) && !isDifferentAssignment(previous.rules, assignment))
+    return;
+  assertWholeCourseIsMeant(assignment, shortenPath(file.path));
 }
 
 function wasWholeCourse({ inputs, rules }: PreviousRun): boolean {

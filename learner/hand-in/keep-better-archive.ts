@@ -31,7 +31,8 @@ export async function keepBetterArchive(
       path: keepCopy(path),
     });
   const before = parseRecordedScores(note);
-  if (before.size === 0)
+  // An assignment that has only goals has no scores either.
+  if (before.size === 0 && (scores.length > 0 || !note))
     return t(
       "Couldn't compare the new archive with the file that it replaced, which is now {path}",
       { path: keepCopy(path) },

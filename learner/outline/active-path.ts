@@ -9,7 +9,6 @@ import { getCheckpointMinutes, isCheckpointPending } from './checkpoints.ts';
 import { isPastCorePath } from './milestones.ts';
 import { getMilestoneOf, listSteps, nextStep, type StepFilter } from './next-step.ts';
 import {
-  getAssignedPath,
   getCorePath,
   getFullPath,
   isDone,
@@ -32,7 +31,7 @@ export function showsAll(outline: Outline, progress: Progress): boolean {
 /** Returns whether an assignment or the milestones lead on. Without later ones, the core path is all. */
 export function isOnFocusedPath(outline: Outline, progress: Progress): boolean {
   return (
-    getAssignedPath(outline).length > 0 ||
+    outline.assignment?.isActive === true ||
     listLaterMilestones(outline).length > 0 ||
     !isPastCorePath(outline, progress)
   );
@@ -42,7 +41,7 @@ export function isOnFocusedPath(outline: Outline, progress: Progress): boolean {
 export function followsLaterMilestones(outline: Outline, progress: Progress): boolean {
   return (
     listLaterMilestones(outline).length > 0 &&
-    getAssignedPath(outline).length === 0 &&
+    !outline.assignment?.isActive &&
     (isPastCorePath(outline, progress) || !nextStep(outline, progress)?.heart)
   );
 }

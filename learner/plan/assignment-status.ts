@@ -143,6 +143,8 @@ export function listLateWork(outline: Outline, progress: Progress): LateWork[] {
 export function describeRemainingWork(assignment: ResolvedAssignment, progress: Progress): string {
   if (!assignment.isActive)
     return t('Its deadline has passed, so the course continues without it.');
+  if (assignment.goals?.length && assignment.exercises.length === 0)
+    return t('Work on the goals, then report them: npx course hand-in');
   const unfinished = listUnfinished(assignment, progress);
   const exercises = unfinished.filter(({ kind }) => kind === 'exercise').length;
   if (exercises === 0) return assignmentMessages.handIn;

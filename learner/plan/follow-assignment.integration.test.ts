@@ -113,6 +113,11 @@ it('makes the next item follow the current assignment file', async () => {
   expect((await listAsJson()).next).toBe('proxy/overview');
 });
 
+it('lists the goals of an assignment that has no exercises', async () => {
+  writeAssignment({ exercises: [], goals: ['bakery'] });
+  expect((await runAsLearner('list')).out).toMatch(/cluster goal bakery.*Work on the goals/s);
+});
+
 it.each([
   [{ exercises: [taints.id], due: '2001-01-01T00:00Z' }, 'Its deadline has passed'],
   [{ exercises: ['no/such'] }, "Can't use assignment.json"],

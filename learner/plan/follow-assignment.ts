@@ -49,7 +49,7 @@ export async function followAssignment(course: CourseOutline, dir: string): Prom
 
 /** Returns the outline with the assignment resolved as of `nowMs`. */
 export function withAssignment(outline: Outline, assignment: Assignment, nowMs: number): Outline {
-  const { lessons = [], dueMs, late } = assignment;
+  const { lessons = [], goals = [], dueMs, late } = assignment;
   const listItems = (exercises: Assignment['exercises']): OutlineItem[] =>
     listAssignedItems(outline, {
       lessons,
@@ -58,7 +58,8 @@ export function withAssignment(outline: Outline, assignment: Assignment, nowMs: 
   const items = listItems(assignment.exercises);
   const required = listItems(listRequiredExercises(assignment));
   const lateDays = dueMs === null ? 0 : (nowMs - dueMs) / dayMs;
-  const isActive = items.length > 0 && lateDays <= (late?.closesAfterDays ?? defaultLateDays);
+  const hasWork = items.length + goals.length > 0;
+  const isActive = hasWork && lateDays <= (late?.closesAfterDays ?? defaultLateDays);
   const isPastDue = lateDays > 0;
   return { ...outline, assignment: { ...assignment, items, required, isActive, isPastDue } };
 }

@@ -159,8 +159,10 @@ function listSettled({ rows }: Gradebook): ReadonlySet<string> {
  */
 function formatSummary({ rows }: Gradebook): string {
   const expected = rows.filter(({ excused }) => !excused);
-  const submitted = expected.filter(({ cells }) =>
-    cells.some(({ status }) => status !== 'not-submitted'),
+  const submitted = expected.filter(({ cells, learner }) =>
+    cells.length > 0
+      ? cells.some(({ status }) => status !== 'not-submitted')
+      : learner.entry !== null,
   );
   const allCells = submitted.flatMap((row) => row.cells);
   const cells = allCells.filter(({ held }) => !held);

@@ -42,6 +42,14 @@ it('shows the assignment with its deadline and remaining work, and c continues i
   expect((await app.lastFrame()).split('\n')[0]).toContain('Optimistic concurrency');
 });
 
+it('shows the goals of an assignment that has no exercises', async () => {
+  const text = JSON.stringify({ exercises: [], goals: ['ferry'] });
+  const assignment = await readAssignment({ text, path: '' }, catalog);
+  const outline = withAssignment(fixtureOutline, assignment, 0);
+  const map = await renderApp({ outline, progress: partialProgress }, small).lastFrame();
+  expect(map).toMatch(/Goals for this assignment.*ferry.*Work on the goals/s);
+});
+
 it("keeps the deadline in view among many files, and lists last week's unfinished work", async () => {
   const outline = await createOverdueOutline();
   const map = await renderApp({ outline, progress: partialProgress }, small).lastFrame();
