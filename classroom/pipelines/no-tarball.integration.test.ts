@@ -39,6 +39,12 @@ it('the GitHub workflow names the missing variable', () => {
   ]);
 });
 
+it('gradescope/setup.sh installs libatomic1, without which Node 26 fails to start', () => {
+  writeFileSync(join(root, 'source/my-cluster-course-1.tgz'), '');
+  const script = `apt-get() { echo "$@"; }\n${read('gradescope/setup.sh')}`;
+  expect(run(script)).toEqual([0, expect.stringMatching(/^install .* libatomic1 /m)]);
+});
+
 describe.each([
   ['gradescope/setup.sh', (text: string) => text],
   [

@@ -14,7 +14,7 @@ if [ -f "${json[0]}" ] && [ ! -f "$source/assignment.json" ]; then
   exit 1
 fi
 apt-get update -qq
-apt-get install -y -qq curl ca-certificates util-linux
+apt-get install -y -qq curl ca-certificates libatomic1 util-linux
 curl -fsSL https://deb.nodesource.com/setup_26.x | bash -
 apt-get install -y -qq nodejs
 npm install --prefix /opt/course "${tarballs[0]}"
