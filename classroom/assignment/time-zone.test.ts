@@ -48,6 +48,10 @@ describe('a day that spans a daylight saving change', () => {
   });
 });
 
+it('reads a time in a zone that only Intl knows', () => {
+  expect(iso(parseDateTime('2026-07-01T12:00', 'due', 'PST'))).toBe('2026-07-01T19:00');
+});
+
 it('isTimeZone accepts only valid zone names', () => {
   expect(['Europe/Berlin', 'UTC', 'Berlin', ''].map(isTimeZone)).toEqual([
     true,

@@ -1,3 +1,6 @@
+// This uses Intl, because Node builds that share the system's ICU, such as conda-forge's, have no
+// Temporal. Temporal also rejects names such as `PST`, which assignments may use.
+
 export const dayMs = 24 * 3_600_000;
 
 const formatters = new Map<string, Intl.DateTimeFormat>();
