@@ -209,7 +209,7 @@ function toStoredLearner(
     entry: last?.path ?? null,
     kind: last?.kind ?? null,
     tree: last?.contents.tree || null,
-    // An attempt without a time falls back to this one, as older stores require.
+    // An attempt without a time would fall back to this one.
     submittedMs: times.every(({ ms }) => ms !== null) ? (times.at(-1)?.ms ?? null) : null,
     problem: findGradingProblem(attempts, inRoster && possibleMatches.length > 0),
     // Learners see these remarks, so they must not name anyone else.

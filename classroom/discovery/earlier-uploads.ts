@@ -5,6 +5,7 @@ import type { Assignment } from '../assignment/assignment.ts';
 import { hashTree } from '../intake/hash-tree.ts';
 import type { Authorship } from '../store/authorship.ts';
 import { isSettledAndShared } from '../store/authorship.ts';
+import { findFormerKey } from '../store/migration/former-keys.ts';
 import { addEvidence, getTimestamp } from '../times/time-evidence.ts';
 import { findUpload, identifyUpload, type UploadRecord } from '../times/upload-record.ts';
 import type {
@@ -170,8 +171,9 @@ function recognize(
     downloads,
   }: { dueMs: number | null; rosterMs: number | undefined; downloads: readonly number[] },
 ): LoadedAttempt {
-  const key =
-    findOlderKey(attempt, earlier) ?? findRespelledKey(attempt, earlier) ?? getUploadKey(attempt);
+  const getKey = (files = attempt.contents.files) =>
+    getUploadKey({ ...attempt, contents: { ...attempt.contents, files } });
+  const key = findFormerKey(attempt, earlier, getKey) ?? getKey();
   const known = findUpload(earlier, identifyUpload({ ...attempt, key }))?.evidence;
   const { downloadedMs } = attempt.evidence;
   const absentMs = downloads.findLast((ms) => ms < (downloadedMs ?? 0) - copyWindowMs);
@@ -200,39 +202,6 @@ async function isRepacked(
   // Unless it was packed again, a changed exercise may be the teacher's repair.
   const isNewUpload = (successor.evidence.packedMs ?? 0) > (packedMs ?? Infinity);
   return results.includes(true) && (isNewUpload || !results.includes(false));
-}
-
-/**
- * Older versions overlooked helpers such as `dist/heap.ts`. An upload that they read keeps its key,
- * because it would otherwise look like new work, which may be late.
- */
-function findOlderKey(
-  attempt: LoadedAttempt,
-  earlier: readonly UploadRecord[],
-): string | undefined {
-  const { contents } = attempt;
-  if (contents.imported.size === 0) return undefined;
-  const files = new Map([...contents.files].filter(([path]) => !contents.imported.has(path)));
-  const key = getUploadKey({ ...attempt, contents: { ...contents, files } });
-  const isSame = (one: UploadRecord): boolean =>
-    !one.recordedScores || hashTree(new Map(one.files)) === hashTree(contents.files);
-  return earlier.find((one) => one.key === key && isSame(one))?.key;
-}
-
-/** An upload also keeps its key if an older version read its paths in another code page. */
-function findRespelledKey(
-  { name, serial, evidence, contents }: LoadedAttempt,
-  earlier: readonly UploadRecord[],
-): string | undefined {
-  if (!contents.files.keys().some((path) => /\P{ASCII}/u.test(path))) return undefined;
-  const hashes = [...contents.files.values()].sort().join();
-  return earlier.findLast(
-    (one) =>
-      one.name === name &&
-      (one.serial ?? null) === (serial ?? null) &&
-      one.evidence.handInMs === evidence.handInMs &&
-      [...new Map(one.files).values()].sort().join() === hashes,
-  )?.key;
 }
 
 /** Merges two lists that are each oldest first. Without any clue, the current upload is newer. */

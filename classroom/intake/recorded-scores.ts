@@ -61,10 +61,7 @@ export function formatGradingInputs(file: string, inputs: GradingInputs): string
   return `Graded ${file}: code ${submission}, tests ${suite}, seed ${seed}, grader ${version}`;
 }
 
-/**
- * Formats the line of hand-in.txt that has the scores as data. It isn't a file of its own, because
- * older versions would ask the teacher whether that file contains work.
- */
+/** Formats the line of hand-in.txt that has the scores as data. */
 export function formatScores(scores: readonly HandInScore[]): string {
   return `Scores: ${JSON.stringify({ format, scores })}`;
 }

@@ -24,7 +24,7 @@ export function parseSignature(content: Buffer): string | undefined {
 /** The line that marks a signature as left over from other work, maybe with another team. */
 export const rememberedSignatureLine = 'Signature: remembered from an earlier hand-in';
 
-/** Returns whether a hand-in.txt has that line. Older versions of the course never wrote it. */
+/** Returns whether a hand-in.txt has that line. */
 export function hasRememberedSignature(content: Buffer): boolean {
   return content.toString().split(/\r?\n/).includes(rememberedSignatureLine);
 }

@@ -1,12 +1,10 @@
-import { basename } from 'node:path';
 import type { Owner } from '../assignment/identity.ts';
 import { couldBeSamePerson } from '../common/name-words.ts';
 import { normalizeId } from '../common/normalize.ts';
 import type { LearnerSubmissions } from '../discovery/class-submissions.ts';
 import { getOwnerId } from '../intake/downloads/label.ts';
+import { isFormerId } from '../store/migration/former-ids.ts';
 import type { RosterHistory } from './roster-history.ts';
-
-const archiveExtension = /\.(?:tar\.gz|tgz|tar|zip|bundle|git)$/i;
 
 /**
  * Returns an owner's id in the class today, or undefined if they're gone. Between two rosters, the
@@ -28,10 +26,7 @@ export function findOwner(
     (learner) => learner.person.id === id && hasEntry(learner),
     (learner) => hasEntry(learner) && fitsName(learner),
     (learner) => learner.person.id === id && fitsName(learner),
-    // Older versions used an entry's full name as the id, and kept Brightspace's leading "#".
-    ({ person, attempts }) =>
-      id === `#${person.id}` ||
-      attempts.some(({ path }) => basename(path).replace(archiveExtension, '') === id),
+    ({ person, attempts }) => isFormerId(id, person.id, attempts),
     hasEntry,
     // An entry that matched no one is known by its account, even if the platform has renamed it.
     ({ submissions }) =>

@@ -8,6 +8,7 @@ import { getFileKind, systemFiles } from '../intake/entry.ts';
 import { encodePath, readDirectory } from '../intake/file-name.ts';
 import { readArchiveEntries } from '../intake/readers/archive-entries.ts';
 import type { Addition } from '../store/adjustments.ts';
+import { guessCopiedFiles } from '../store/migration/unrecorded-download.ts';
 import { hashArchive, hashStream, shortHashLength } from './unpack.ts';
 
 const getManifestPath = (folder: string) =>
@@ -64,8 +65,6 @@ export async function assertNoCopiedWork(
 async function listCopiedFiles(folder: string, archive: string): Promise<string[]> {
   const files = listWorkFiles(folder);
   const manifest = getManifestPath(folder);
-  // Older versions recorded nothing. If the archive is gone too, the only clue is that a file was
-  // written well after the others.
   if (
     !fileExists(manifest) &&
     fileExists(archive) &&
@@ -74,12 +73,8 @@ async function listCopiedFiles(folder: string, archive: string): Promise<string[
     await recordDownload(archive, folder);
   if (fileExists(manifest))
     return filterUnknown(files, new Set(readFileSync(manifest, 'utf8').split('\n')));
-  const times = files.map((path) => lstatSync(encodePath(path)).ctimeMs);
-  const unpackedMs = times.reduce((a, b) => Math.min(a, b), Infinity);
-  return files.filter((_, index) => times[index]! > unpackedMs + unpackingMs);
+  return guessCopiedFiles(files);
 }
-
-const unpackingMs = 60_000;
 
 async function filterUnknown(
   paths: readonly string[],

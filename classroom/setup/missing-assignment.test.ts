@@ -13,7 +13,6 @@ function createStudent(id: string, titles: readonly string[], path: string = id)
 
 const ada = createStudent('ada', ['Week 1']);
 const ben = createStudent('ben', ['']);
-const autograded = createStudent('learner', ['Week 1']);
 
 it.each([
   ['the only upload names one', [ada], '"Week 1" (1 of 1 submission)'],
@@ -21,7 +20,7 @@ it.each([
   ['the others submitted nothing', [ada, createStudent('cy', [])], '(1 of 1 submission)'],
   ['a student has packed for several', [createStudent('cy', ['A', 'B', 'C'])], '"C" (1 of 1'],
   ['the title is very long', [createStudent('cy', ['x'.repeat(99)])], `"${'x'.repeat(60)}" (`],
-  ['one of several students is called "learner"', [autograded, ada], '(2 of 2 submissions)'],
+  ['its only student is called "learner"', [createStudent('learner', ['A'])], '1 of 1'],
 ])('stops a run without --assignment if %s', (_, learners, message) => {
   expect(() => assertNoAssignmentNamed(learners)).toThrow(message);
 });
@@ -32,7 +31,6 @@ it.each([
   ['only half of the uploads name one', [ada, ben]],
   ["that half is a team's", [ada, createStudent('cy', ['Week 1'], 'ada'), ben]],
   ['that half is one student who tried twice', [createStudent('cy', ['A', 'A']), ben]],
-  ['an old autograder script runs it', [autograded]],
 ])('grades the whole course if %s', (_, learners) => {
   expect(() => assertNoAssignmentNamed(learners)).not.toThrow();
 });

@@ -11,7 +11,6 @@ const maxTitleLength = 60;
 
 /** Throws ClassInputError if most of the submissions were packed for an assignment. */
 export function assertNoAssignmentNamed(learners: readonly LearnerSubmissions[]): void {
-  if (isAutograder(learners)) return;
   // A team's members share their attempts, which count once.
   const byPath = new Map(learners.filter(hasAttempts).map((one) => [one.attempts[0]!.path, one]));
   const titles = [...byPath.values()].flatMap((learner) => listTitles(learner).slice(-1));
@@ -25,14 +24,6 @@ export function assertNoAssignmentNamed(learners: readonly LearnerSubmissions[])
 
 function listTitles({ attempts }: LearnerSubmissions): string[] {
   return attempts.flatMap(({ contents }) => [...contents.titlesByFolder.values()]);
-}
-
-/**
- * Detects the class of one that `run_autograder` sets up. Teachers keep their copy of that script,
- * and early releases of it left out `--assignment` to grade the whole course.
- */
-function isAutograder(learners: readonly LearnerSubmissions[]): boolean {
-  return learners.length === 1 && learners[0]!.person.id === 'learner';
 }
 
 /** Returns the warning for a class that's graded without an assignment. */

@@ -13,7 +13,7 @@ const plainTextFact = 'groups';
  * stored a value, `get` returns it validated and in today's form.
  *
  * Values are migrated as they're read, and never written back for that reason alone. A migration
- * therefore can't be interrupted, and a colleague's older version can keep using the class.
+ * therefore can't be interrupted.
  */
 export class Facts {
   readonly #database: Database;
