@@ -33,8 +33,8 @@ import {
   parseAssignmentFile,
 } from './setup/choose-assignment.ts';
 import { applyTimeZone } from './setup/download-times.ts';
+import { addEncoding } from './setup/file-encoding.ts';
 import { findDownload } from './setup/find-download.ts';
-import { addEncodingHints, listEncodingNotes } from './setup/input-encodings.ts';
 import {
   chooseRoster,
   describeInputFile,
@@ -84,7 +84,6 @@ export class ClassRun {
   #roster: RosterLearner[] | null = null;
   /** The unpacked files that repeat the roster. They're emptied once the input is accepted. */
   #rosterCopies: readonly string[] = [];
-  #encodingNotes: readonly string[] = [];
   #omittedCount = 0;
   #tempFolder: string | undefined;
   /** While it's true, downloads are unpacked in a temporary folder, because the run may be rejected. */
@@ -157,6 +156,7 @@ export class ClassRun {
       }),
       download && !this.#tempFolder && `unpacked in ${shortenPath(dir)}`,
       roster ? `roster ${describeInputFile(roster)}` : 'no roster',
+      roster?.encoding && `read as ${roster.encoding.name}`,
       roster?.sheet !== undefined && `sheet "${roster.sheet}"`,
       assignment ? `assignment ${describeInputFile(assignment)}` : 'all course exercises',
       this.#omittedCount > 0 &&
@@ -246,20 +246,22 @@ export class ClassRun {
   }
 
   async #read(): Promise<void> {
+    const answers = { given: this.request.answer, all: this.#answers };
     const readAssignmentAndRoster = async () => {
       this.#assignmentFile = chooseAssignment(
         this.request.assignment,
         this.#submissions,
         this.previous,
         this.catalog,
+        answers,
       );
       const parsed = parseAssignmentFile(this.#assignmentFile, this.catalog);
       this.assignment = omitNewerExercises(parsed, this.#assignmentFile, this.previous);
       checkOmittedExercises(this.assignment, this.#assignmentFile, this.previous);
       this.#omittedCount = parsed.exercises.length - this.assignment.exercises.length;
       if (!this.#rosterFile) return;
-      const { dir } = this.#submissions;
-      const file = await addEncodingHints(this.#rosterFile, dir, this.request, this.previous);
+      const weeks = this.previous?.inputs ? [this.previous.inputs] : [];
+      const file = addEncoding(this.#rosterFile, weeks, answers);
       this.#rosterFile = file;
       this.#roster = file.trimmed
         ? await readSavedRoster(
@@ -283,7 +285,6 @@ export class ClassRun {
       await this.#findSubmissions();
       if (this.#submissions.download) await readAssignmentAndRoster();
     }
-    this.#encodingNotes = await listEncodingNotes(this.#rosterFile, this.#assignmentFile);
     const { download } = this.#submissions;
     const unpackRoot = this.#tempFolder ?? this.request.out;
     const folder = download && downloadFolder(unpackRoot, download.hash);
@@ -378,11 +379,7 @@ export class ClassRun {
       notes.push(
         "The roster's groups have changed. To go back, grade with `--answer roster=previous`.",
       );
-    return addNotes(findings, [
-      ...this.#encodingNotes,
-      ...notes,
-      ...checkRosterPath(this.#rosterFile, this.request.out),
-    ]);
+    return addNotes(findings, [...notes, ...checkRosterPath(this.#rosterFile, this.request.out)]);
   }
 
   get #previousRoster(): ClassSetup['previousRoster'] {

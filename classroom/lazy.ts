@@ -101,7 +101,7 @@ export const openClassDatabase = lazy(
   async () => (await import('./store/postgres/class-database.ts')).ClassDatabase.open,
 );
 
-/** Reads an assignment file in any encoding. Throws ClassInputError if it can't be read. */
+/** Reads an assignment file. Throws ClassInputError if it can't be read. */
 export const readAssignmentFile = lazy(
   async () => (await import('./assignment/assignment-file.ts')).readAssignmentFile,
 );

@@ -3,21 +3,17 @@ import { decodeText } from '../../text/index.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { listOf } from '../common/stored-json.ts';
 import { countColumnNames } from '../tables/column-kinds.ts';
-import type { EncodingHints } from '../tables/encoding-hints.ts';
+import type { TextFile } from '../tables/encoding.ts';
 import { unwrapMarkdown } from '../tables/markdown.ts';
 import { readTable } from '../tables/table.ts';
 import { readSheets, type Sheet } from '../tables/workbook.ts';
 import { LearnerExtrasSchema, type RosterExtras } from './roster-extras.ts';
 import { isIdColumn } from './roster-header.ts';
-import { mentions } from './vocabulary.ts';
 
 /** A roster file: either a text file, or a workbook with an optional sheet name. */
-export interface RosterFile {
-  readonly bytes: Uint8Array;
-  readonly path: string;
+export interface RosterFile extends TextFile {
   readonly sheet?: string;
   readonly trimmed?: Trimmed | undefined;
-  readonly hints?: EncodingHints | undefined;
 }
 
 export const TrimmedSchema = v.object({
@@ -38,14 +34,10 @@ export type Trimmed = Readonly<v.InferOutput<typeof TrimmedSchema>>;
 export async function findRosterSheet(file: RosterFile): Promise<Sheet & RosterExtras> {
   const { bytes, path, trimmed } = file;
   if (trimmed) return { name: '', path, text: decodeText(bytes), saved: trimmed.extras };
-  const sheets = await readSheets(bytes, path, { ...file.hints, isRelevantColumn });
+  const sheets = await readSheets(bytes, path, file.encoding);
   const chosen = chooseSheet(sheets, file);
   const { table, prose } = unwrapMarkdown(chosen.text);
   return { ...chosen, text: table, prose, sheets: sheets.filter((sheet) => sheet !== chosen) };
-}
-
-function isRelevantColumn(title: string): boolean {
-  return mentions(title, 'extension', 'deadline', 'submitted', 'late', 'excused', 'noGrade');
 }
 
 /**

@@ -113,6 +113,14 @@ export function mentions(text: string, ...topics: readonly Topic[]): boolean {
   return topics.some((topic) => vocabulary[topic].test(normalized));
 }
 
+/** Lists every topic that `text` has a keyword from. */
+export function listTopics(text: string): string[] {
+  const normalized = normalizeWords(text);
+  return Object.entries(vocabulary).flatMap(([topic, words]) =>
+    words.test(normalized) ? topic : [],
+  );
+}
+
 /** Returns what is left of `text`, in lowercase, without the keywords from these topics. */
 export function removeKeywords(text: string, ...topics: readonly Topic[]): string {
   const keywords = topics.map((topic) => vocabulary[topic].source).join('|');

@@ -13,6 +13,7 @@ import { groupSubmissions } from '../intake/submission.ts';
 import { createNameClues } from '../matching/find-learner.ts';
 import { matchLearners } from '../matching/match-learners.ts';
 import { discoverSubmissions } from '../reading/discover-submissions.ts';
+import { addEncoding } from '../setup/file-encoding.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import {
   type DownloadPlatform,
@@ -162,11 +163,14 @@ for (const shape of Object.keys(downloadWriters) as DownloadPlatform[])
       nightlyUnless(shape === 'moodle'),
       async () => {
         const submissions = await listSubmissions(dir);
-        const hints = { listFileNames: () => submissions.flatMap(({ names }) => names) };
+        const given = { 'encoding of roster.csv': 'Windows-1252' };
         const matchWithRoster = (bytes: Uint8Array) =>
           matchLearners(
             submissions,
-            parseRoster(decodeFile(bytes, 'roster.csv', hints).text, 'roster.csv'),
+            parseRoster(
+              decodeFile(addEncoding({ bytes, path: 'roster.csv' }, [], { given })),
+              'roster.csv',
+            ),
           ).map((learner) => learner.submissions.map(({ names }) => names));
         const baseline = matchWithRoster(Buffer.from(formatRoster(',')));
         for (const [variant, bytes] of Object.entries(rosterVariants))

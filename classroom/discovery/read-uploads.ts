@@ -138,9 +138,9 @@ async function readOtherFiles(
   const { parts, notes = [] } = attempt;
   const asNotes = await readAsNotes(attempt);
   const noteFiles = await Promise.all(notes.map((note) => readSideFiles(note.path, note.name)));
-  const innerFiles = combined.contents.sideFiles.map(({ name, text }) => ({
-    name: `${combined.name}/${name}`,
-    text,
+  const innerFiles = combined.contents.sideFiles.map((file) => ({
+    ...file,
+    name: `${combined.name}/${file.name}`,
   }));
   const isNotes = asNotes !== null;
   const hasOnlyDocuments = isDocument(attempt, isNotes);

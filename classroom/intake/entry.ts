@@ -77,14 +77,12 @@ export interface EntryListing {
 /**
  * Lists a submissions directory, sorted by name. Skips system files and `excludedPaths`, such as
  * the output directory and the roster. A name that isn't UTF-8 has several possible decodings, and
- * the first that `matchesLearner` accepts is used, then the first that `isKnown` accepts, or else
- * the most likely one. Throws if the directory doesn't exist.
+ * `chooseSpelling` picks one. Throws if the directory doesn't exist.
  */
 export function readSubmissionsDir(
   dir: string,
   excludedPaths: readonly string[] = [],
-  matchesLearner: (entry: SubmissionEntry) => boolean = () => false,
-  isKnown: (entry: SubmissionEntry) => boolean = () => false,
+  chooseSpelling: (entries: readonly SubmissionEntry[]) => SubmissionEntry = ([first]) => first!,
 ): EntryListing {
   const listing = {
     entries: [] as SubmissionEntry[],
@@ -109,9 +107,7 @@ export function readSubmissionsDir(
       const stem = getStem(decoding.name.replace(placeholderPattern, '$1'), kind);
       return { ...decoding, stem, path, kind, modifiedMs: stat.mtimeMs };
     });
-    const entry =
-      (entries.length > 1 && (entries.find(matchesLearner) ?? entries.find(isKnown))) ||
-      entries[0]!;
+    const entry = entries.length > 1 ? chooseSpelling(entries) : entries[0]!;
     const isUncertain =
       isPlaceholder || stat.isSymbolicLink() || (stat.isFile() && tablePattern.test(name));
     listing[isUncertain ? 'uncertain' : 'entries'].push(entry);

@@ -4,7 +4,6 @@ import { toolFolders } from '../../grader/index.ts';
 import { decodeText, escapeControlChars } from '../../text/index.ts';
 import { isAssignmentText } from '../assignment/assignment.ts';
 import { parseDateTime } from '../assignment/parse-date-time.ts';
-import { decodeIfText } from '../tables/encoding.ts';
 import { classifyPath, isInIgnoredFolder, toImportablePath } from './classify-path.ts';
 import type { CommitHistory } from './commit-history.ts';
 import { getFileKind } from './entry.ts';
@@ -14,6 +13,7 @@ import { IntakeProblem } from './intake-problem.ts';
 import { Inventory } from './inventory.ts';
 import { OverlookedFiles } from './overlooked-files.ts';
 import { parseRecordedScores } from './recorded-scores.ts';
+import { toSideFile } from './search-code-pages.ts';
 import { containsCode, isIrrelevantPath } from './side-file.ts';
 import {
   findCreatedText,
@@ -260,11 +260,11 @@ export class FileCollector {
   private addSideFile(name: string, content: Buffer): void {
     const { sideFiles } = this.inventory;
     if (content.length === 0 || isIrrelevantPath(name) || sideFiles.length >= maxNames) return;
-    const text =
-      this.sideFileBytes + content.length > intakeLimits.fileBytes ? null : decodeIfText(content);
-    if (text !== null && isAssignmentText(text)) return;
-    if (text !== null) this.sideFileBytes += content.length;
-    sideFiles.push({ name, text });
+    const isTooLarge = this.sideFileBytes + content.length > intakeLimits.fileBytes;
+    const file = isTooLarge ? { name, text: null } : toSideFile(name, content);
+    if (file.text !== null && isAssignmentText(file.text)) return;
+    if (file.text !== null) this.sideFileBytes += content.length;
+    sideFiles.push(file);
   }
 
   private saveArchive(name: string, content: Buffer): void {

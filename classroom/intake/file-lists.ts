@@ -1,9 +1,9 @@
 import { tryRead } from '../common/file-errors.ts';
-import { decodeIfText } from '../tables/encoding.ts';
 import type { SubmissionEntry } from './entry.ts';
 import { getBaseName } from './exercise-files/normalize-file-name.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { readSmallBytes } from './readers/read-small-file.ts';
+import { searchCodePages, toSideFile } from './search-code-pages.ts';
 
 const cellPattern = /"((?:[^"]|"")*)"|[^;,\t]+/g;
 
@@ -14,10 +14,11 @@ const cellPattern = /"((?:[^"]|"")*)"|[^;,\t]+/g;
 export function readFileLists(
   tables: readonly SubmissionEntry[],
   entries: readonly SubmissionEntry[],
+  rosterNames: readonly string[],
 ): Map<string, string> {
   const names = new Set(entries.map(({ name }) => name.normalize()));
   const rowsByName = new Map<string, string[]>();
-  for (const cells of tables.flatMap(readRows)) {
+  for (const cells of tables.flatMap((one) => readRows(one, [...rosterNames, ...names]))) {
     const [name, other] = new Set(cells.map(getBaseName).filter((cell) => names.has(cell)));
     if (name === undefined || other !== undefined) continue;
     const rest = cells.filter((cell) => getBaseName(cell) !== name).join('; ');
@@ -29,12 +30,13 @@ export function readFileLists(
 }
 
 /** A link, or a huge or forbidden file, has no rows, because a list is only an extra hint. */
-function readRows({ name, path }: SubmissionEntry): string[][] {
+function readRows({ name, path }: SubmissionEntry, knownNames: readonly string[]): string[][] {
   const bytes =
     /\.[ct]sv$/i.test(name) &&
     tryRead('forbidden', () => readSmallBytes(path, intakeLimits.listBytes));
   if (!bytes) return [];
-  const lines = decodeIfText(bytes)?.split(/\r?\n/) ?? [];
+  const [file] = searchCodePages([toSideFile(name, bytes)], knownNames);
+  const lines = file!.text?.split(/\r?\n/) ?? [];
   return lines.map((line) =>
     [...line.matchAll(cellPattern)].map(([match, quoted]) => (quoted ?? match).trim()),
   );

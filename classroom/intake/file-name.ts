@@ -1,7 +1,8 @@
 import { isUtf8 } from 'node:buffer';
 import { readdirSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import { loadCodePages } from '../tables/load-code-pages.ts';
+import { listCodePageReadings } from '../tables/readings.ts';
+import { rankReadings } from './rank-readings.ts';
 
 /** One way to decode a file name. */
 export interface DecodedName {
@@ -13,7 +14,7 @@ export interface DecodedName {
 export interface DirectoryItem extends DecodedName {
   /** Pass this through `encodePath` before using it with `fs`. */
   readonly path: string;
-  /** Every possible decoding of the name, most likely first. */
+  /** Every possible decoding of the name, in the order of `decodeName`. */
   readonly decodings: readonly DecodedName[];
 }
 
@@ -50,13 +51,21 @@ export function isInside(errorPath: string, dir: string): boolean {
   return (errorPath + sep).startsWith(encodePath(dir).toString() + sep);
 }
 
+/** An archive may repeat one folder's name for 10,000 files. */
+const decodedNames = new Map<string, readonly DecodedName[]>();
+
 /**
- * Returns the possible decodings of a file name, most likely first. There is always at least one.
+ * Returns the possible decodings of a file name, starting with those that have a keyword such as
+ * "late". There is always at least one.
  */
-export function decodeName(bytes: Buffer): DecodedName[] {
+export function decodeName(bytes: Buffer): readonly DecodedName[] {
   if (isUtf8(bytes)) return [{ name: bytes.toString() }];
-  const pages = loadCodePages().listCodePages(bytes);
-  return pages.map((page) => ({ name: page.decode(bytes), encoding: page.name }));
+  return decodedNames.getOrInsertComputed(bytes.toString('latin1'), () =>
+    rankReadings(listCodePageReadings(bytes)).map(({ encoding }) => ({
+      name: encoding.decode(bytes),
+      encoding: encoding.name,
+    })),
+  );
 }
 
 function escapeName(bytes: Buffer): string {

@@ -18,6 +18,7 @@ const findEntryNames = async (...learners: string[]) => {
     hasRoster: true,
     findLearner: find,
     findOwner: find,
+    hasKnownWord: () => false,
     isGeneric: () => false,
     isWorkspacePart: () => false,
   };

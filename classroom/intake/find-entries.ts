@@ -42,6 +42,8 @@ export interface NameClues {
   readonly isAnswered?: (entry: SubmissionEntry) => boolean;
   /** Returns whether an earlier run knew an entry by this name. */
   readonly isKnown?: (entry: SubmissionEntry) => boolean;
+  /** Returns whether an entry's name has a non-ASCII word from the roster or the title. */
+  readonly hasKnownWord: (entry: SubmissionEntry) => boolean;
   /**
    * Returns whether a name only describes what was submitted, such as "Week 1" or "Submissions".
    */
@@ -267,15 +269,26 @@ function listLearners(
   return [...new Set(ids)];
 }
 
-function readEntryDirectory(
-  dir: string,
-  { excludedPaths, findLearner, isKnown }: SearchContext,
-): EntryDirectory {
+function readEntryDirectory(dir: string, context: SearchContext): EntryDirectory {
   checkSubmissionCount(dir, listDirNames(dir));
   return {
-    ...readSubmissionsDir(dir, excludedPaths, (entry) => findLearner(entry) !== undefined, isKnown),
+    ...readSubmissionsDir(dir, context.excludedPaths, (entries) =>
+      chooseSpelling(entries, context),
+    ),
     dir,
   };
+}
+
+/** Picks one of the decodings of a name that isn't UTF-8. An id matches in all of them. */
+function chooseSpelling(
+  spellings: readonly SubmissionEntry[],
+  { findLearner, isKnown = () => false, hasKnownWord }: NameClues,
+): SubmissionEntry {
+  const matched = spellings.filter((entry) => findLearner(entry) !== undefined);
+  const candidates = matched.length > 0 ? matched : spellings;
+  return (
+    candidates.find(isKnown) ?? [...matched, ...spellings].find(hasKnownWord) ?? candidates[0]!
+  );
 }
 
 /**

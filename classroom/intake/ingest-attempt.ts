@@ -17,6 +17,7 @@ import { Inventory } from './inventory.ts';
 import { storeTree } from './pack-tree.ts';
 import { readArchive } from './readers/read-archive.ts';
 import { readPart } from './readers/read-part.ts';
+import { respellImportedFiles } from './respell-imports.ts';
 import type { ForbiddenFile } from './side-file.ts';
 import { chooseTime, type SourcedTime } from './sourced-time.ts';
 
@@ -80,6 +81,7 @@ export function ingestAttempt(
         if (mayBeImported(name, [...files.contents.values()])) throw error;
       }
       const time = getAttemptTime(attempt, contentTimes);
+      respellImportedFiles(files);
       const stored = storeTree(files.contents, trees);
       return { ...files.inventory, ...stored, imported, time, problem: null };
     } catch (error) {

@@ -8,6 +8,8 @@ export interface SideFile {
   readonly name: string;
   /** Null if the file is binary or too large. A workbook is converted to CSV. */
   readonly text: string | null;
+  /** Set if it isn't Unicode. Only the ASCII in `text` is right until `searchCodePages` has run. */
+  readonly bytes?: Uint8Array;
   /** Set if it, or something in it, could affect a grade but may not be read. */
   readonly forbidden?: ForbiddenFile;
 }

@@ -12,8 +12,8 @@ import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import { assignFileNames } from '../pages/file-names.ts';
+import { readSavedAssignment } from '../setup/file-encoding.ts';
 import { readWeekInputs } from '../setup/graded-inputs.ts';
-import { readSavedCopy } from '../setup/input-files.ts';
 import { decodeFile } from '../tables/encoding.ts';
 import { renderInterviewPage, type Sheet } from './interview-page.ts';
 
@@ -138,10 +138,9 @@ export class Interviews {
 
 /** Reads the saved assignment, which is what the class was graded with. */
 async function findAnswerKeysDir({ store, out }: OpenedClass): Promise<string | undefined> {
-  const saved = (await readWeekInputs(store.data, out))?.setup.assignment;
-  if (!saved) return undefined;
-  const { path, bytes } = readSavedCopy(saved);
-  return parseAnswerKeysDir(decodeFile(bytes, path).text, path);
+  const week = await readWeekInputs(store.data, out);
+  const file = week && readSavedAssignment(week);
+  return file ? parseAnswerKeysDir(decodeFile(file), file.path) : undefined;
 }
 
 /** Prefers the teacher's own questions. The course's still apply if only the suite is custom. */

@@ -6,6 +6,7 @@ import { labelEntries } from '../intake/downloads/label-entries.ts';
 import type { SubmissionEntry } from '../intake/entry.ts';
 import { normalizeFileName } from '../intake/exercise-files/normalize-file-name.ts';
 import type { FindLearner, NameClues } from '../intake/find-entries.ts';
+import { createNameSearch } from '../intake/rank-readings.ts';
 import { ClueExtractor } from './clue-extractor.ts';
 import { matchOwner } from './match-owner.ts';
 
@@ -44,6 +45,17 @@ export function createLearnerFinder(
     find(entry, defaultExtractor) ?? (siblings && find(entry, extractorFor(siblings)));
 }
 
+/** Lists the texts in a roster that can confirm the code page of a file or of its name. */
+export function listRosterNames(roster: readonly RosterLearner[] | null): string[] {
+  return (roster ?? []).flatMap(({ id, name, group, section, entry }) => [
+    id,
+    name,
+    group,
+    section ?? '',
+    entry,
+  ]);
+}
+
 /** Creates the checks that distinguish students' entries from the folders that contain them. */
 export function createNameClues(
   roster: readonly RosterLearner[] | null,
@@ -52,7 +64,9 @@ export function createNameClues(
 ): NameClues {
   const titleWords = new Set(getNameWords(title));
   const parts = new Set(catalog.flatMap(({ file }) => file.split('/').map(normalizeFileName)));
+  const findNames = createNameSearch([title, ...listRosterNames(roster)]);
   return {
+    hasKnownWord: ({ name }) => findNames(name).length > 0,
     hasRoster: roster !== null,
     findLearner: createLearnerFinder(roster, title),
     findOwner: createLearnerFinder(roster, title, { withTeams: true }),

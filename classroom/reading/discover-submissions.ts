@@ -30,8 +30,9 @@ import { normalizeFileName } from '../intake/exercise-files/normalize-file-name.
 import { readFileLists } from '../intake/file-lists.ts';
 import { findEntries } from '../intake/find-entries.ts';
 import { readSideFiles } from '../intake/readers/read-side-files.ts';
+import { searchCodePages } from '../intake/search-code-pages.ts';
 import { groupSubmissions, type Submission } from '../intake/submission.ts';
-import { createNameClues } from '../matching/find-learner.ts';
+import { createNameClues, listRosterNames } from '../matching/find-learner.ts';
 import { type MatchedLearner, matchLearners } from '../matching/match-learners.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
 import { findPartners } from '../unparsed/partners.ts';
@@ -91,9 +92,13 @@ export async function discoverSubmissions(
   );
   const uploadsByAttempt = new Map<LocatedAttempt, AttemptUploads>();
   const allSubmissions: Submission[] = [];
+  const spellings = [...listRosterNames(roster), ...labels.map(({ entry }) => entry.name)];
   for (const submission of groupSubmissions(labels)) {
-    for (const attempt of submission.attempts)
-      uploadsByAttempt.set(attempt, answered.omitIgnored(await readAttempt(attempt)));
+    for (const attempt of submission.attempts) {
+      const found = answered.omitIgnored(await readAttempt(attempt));
+      const sideFiles = searchCodePages(found.sideFiles, spellings);
+      uploadsByAttempt.set(attempt, { ...found, sideFiles });
+    }
     const uploads = submission.attempts.flatMap((one) => uploadsByAttempt.get(one)!.uploads);
     answered.expireAssignments(submission.names, uploads, records);
     const allContents = submission.attempts.map(
@@ -141,7 +146,7 @@ export async function discoverSubmissions(
     ...ignored,
     ...entries.map(({ path }) => path),
   ]);
-  const looseFiles = await readSideFiles(dir, '', used);
+  const looseFiles = searchCodePages(await readSideFiles(dir, '', used), spellings);
   const download = { ...read, learners, title, answers, recognized: new Set(known.keys()) };
   const stored = readAuthorHistory(
     learners.map((one) => {
@@ -219,6 +224,7 @@ async function labelAllEntries(
     const rows = readFileLists(
       rest,
       entries.filter(({ name }) => !logins.has(name)),
+      listRosterNames(roster),
     );
     const directoryLabels = labelEntries(entries, {
       dir: directory.dir,

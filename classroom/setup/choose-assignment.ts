@@ -6,6 +6,7 @@ import {
 } from '../assignment/assignment.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
 import { decodeFile } from '../tables/encoding.ts';
+import { addEncoding, type RunAnswers } from './file-encoding.ts';
 import { findAssignmentFile, type InputFile, readInputFile, readSavedFile } from './input-files.ts';
 import { omitNewerExercises } from './newer-exercises.ts';
 import type { PreviousRun } from './previous-run.ts';
@@ -24,22 +25,21 @@ export function chooseAssignment(
   submissions: SubmissionsLocation,
   previous: PreviousRun | null,
   catalog: readonly Exercise[],
+  answers: RunAnswers,
 ): AssignmentFile | undefined {
   const setup = previous?.inputs?.setup;
-  const hints = { names: previous?.inputs?.names };
+  const prepare = (file: InputFile, isNamed: boolean): AssignmentFile =>
+    addEncoding({ ...file, isNamed }, previous?.inputs ? [previous.inputs] : [], answers);
   const saved = setup?.assignment;
-  if (path) return { ...readInputFile(path, 'assignment', saved), hints, isNamed: true };
+  if (path) return prepare(readInputFile(path, 'assignment', saved), true);
   const adjacent = findAssignmentFile([submissions.dir, submissions.path], saved);
-  const isNewWeek = (): boolean =>
-    setup!.submissions !== submissions.path &&
-    isDifferentAssignment(
-      previous!.rules,
-      omitNewerExercises(parseAssignmentFile(adjacent, catalog), adjacent, previous),
-    );
-  if (adjacent && (!saved?.isNamed || isNewWeek())) return { ...adjacent, hints, isNamed: false };
-  return saved
-    ? { ...readSavedFile(saved, 'assignment'), hints, isNamed: saved.isNamed }
-    : undefined;
+  if (adjacent && (!saved?.isNamed || setup!.submissions !== submissions.path)) {
+    const file = prepare(adjacent, false);
+    if (!saved?.isNamed) return file;
+    const assignment = omitNewerExercises(parseAssignmentFile(file, catalog), file, previous);
+    if (isDifferentAssignment(previous!.rules, assignment)) return file;
+  }
+  return saved ? prepare(readSavedFile(saved, 'assignment'), saved.isNamed) : undefined;
 }
 
 /** Without a file, the assignment is the whole course. Throws ClassInputError. */
@@ -49,6 +49,5 @@ export function parseAssignmentFile(
   graded?: PreviousRun['rules'],
 ): Assignment {
   if (!file) return createDefaultAssignment(catalog);
-  const { text } = decodeFile(file.bytes, file.path, file.hints);
-  return parseAssignment(text, file.path, catalog, { graded });
+  return parseAssignment(decodeFile(file), file.path, catalog, { graded });
 }

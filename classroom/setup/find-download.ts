@@ -33,8 +33,9 @@ export async function findDownload(
   for (const entry of entries) {
     if (findLearner(entry) || countOwners([entry.name]) > 0) return;
     if (roster?.some(({ group }) => group === entry.stem)) return;
-    const names = await listShallowNames(entry.path);
-    const learners = names.flatMap((name) => {
+    const spellings = await listShallowNames(entry.path);
+    const names = spellings.map(([name]) => name!);
+    const learners = spellings.flat().flatMap((name) => {
       const stem = name.replace(/(?:\.tar)?\.\w+$/, '');
       return findLearner({ ...entry, name, stem, kind: 'unknown' }) ?? [];
     });
@@ -53,21 +54,25 @@ export async function findDownload(
  * extra level with its name.
  */
 export function findSubmissionsRoot(unpacked: string, archive: string): string {
-  const { entries, uncertain } = readSubmissionsDir(unpacked);
+  const isNamedAlike = ({ name }: SubmissionEntry) => basename(archive).startsWith(`${name}.`);
+  const { entries, uncertain } = readSubmissionsDir(
+    unpacked,
+    [],
+    (spellings) => spellings.find(isNamedAlike) ?? spellings[0]!,
+  );
   const [only, ...others] = [...entries, ...uncertain];
   if (only?.kind !== 'folder' || others.length > 0) return unpacked;
-  const isWrapper =
-    basename(archive).startsWith(`${only.name}.`) || existsSync(join(only.path, 'assignment.json'));
+  const isWrapper = isNamedAlike(only) || existsSync(join(only.path, 'assignment.json'));
   return isWrapper ? only.path : unpacked;
 }
 
-/** Lists the names in the top two levels of an archive. */
-async function listShallowNames(path: string): Promise<string[]> {
+/** Lists the names in the top two levels of an archive, each with its possible spellings. */
+async function listShallowNames(path: string): Promise<string[][]> {
   const names = new Set<string>();
   let bytes = 0;
   try {
     for await (const { name, size } of readArchiveEntries(path)) {
-      const parts = decodeName(name)[0]!.name.replace(/^\.\//, '').split('/');
+      const parts = name.toString('latin1').replace(/^\.\//, '').split('/');
       for (const part of parts.slice(0, 2)) {
         if (part) names.add(part);
       }
@@ -78,5 +83,5 @@ async function listShallowNames(path: string): Promise<string[]> {
     // The intake step reports damaged and forbidden archives.
     if ((error as NodeJS.ErrnoException).syscall) tolerate('forbidden', error);
   }
-  return [...names];
+  return [...names].map((part) => decodeName(Buffer.from(part, 'latin1')).map(({ name }) => name));
 }

@@ -14,8 +14,8 @@ export interface WeekInputs {
   /** When the class was first graded, which is the same in every copy of it. */
   readonly createdMs: number;
   readonly groups?: GroupMeaning | undefined;
-  /** The names that were read from those files, which show what encoding they were read in. */
-  readonly names: readonly string[];
+  /** Text that was read from those files, which shows what encoding they were read in. */
+  readonly knownTexts: readonly string[];
 }
 
 /** Returns whether two folders hold the same week, such as the teacher's and an assistant's. */
@@ -58,10 +58,12 @@ export async function readWeekInputs(data: ClassData, out?: string): Promise<Wee
   if (!setup) return null;
   const rules = (await data.facts.get('rules'))!;
   const students = (await data.learners()).flatMap(({ id, name, group }) => [id, name, group]);
+  const answers = Object.entries(setup.answers).flat(2);
+  const questions = ((await data.facts.get('questions')) ?? []).map(({ text }) => text);
   return {
     setup: relocateSetup(setup, out ?? setup.out),
     rules,
-    names: [rules.title, ...students, ...Object.keys(setup.answers)],
+    knownTexts: [rules.title, ...rules.excused, ...students, ...answers, ...questions],
     createdMs: await data.raw.getCreatedMs(),
     groups: await data.facts.get('groups'),
   };

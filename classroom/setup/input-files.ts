@@ -6,13 +6,11 @@ import { type InputKind, readInputBytes } from '../common/read-input-bytes.ts';
 import { shortenPath } from '../common/shorten-path.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
 import type { ClassSetup, RememberedFile, SavedFile } from '../store/class-setup.ts';
-import type { EncodingHints } from '../tables/encoding-hints.ts';
+import type { TextFile } from '../tables/encoding.ts';
 
 /** A roster or assignment file, loaded for a run. Its path is the one to show in messages. */
-export interface InputFile extends RememberedFile {
-  readonly bytes: Uint8Array;
+export interface InputFile extends RememberedFile, TextFile {
   readonly trimmed?: SavedFile['trimmed'];
-  readonly hints?: EncodingHints;
   /** What happened to a remembered file since the last run. */
   readonly change?: 'changed' | 'gone' | undefined;
 }

@@ -3,7 +3,8 @@ import { isDifferentAssignment } from '../assignment/is-different-assignment.ts'
 import { shortenPath } from '../common/shorten-path.ts';
 import { coversEarlyRelease } from '../store/migration/unsaved-setup.ts';
 import { decodeFile } from '../tables/encoding.ts';
-import { type InputFile, readSavedCopy } from './input-files.ts';
+import { readSavedAssignment } from './file-encoding.ts';
+import type { InputFile } from './input-files.ts';
 import type { PreviousRun } from './previous-run.ts';
 
 /**
@@ -39,11 +40,11 @@ export function checkOmittedExercises(
 
 function wasWholeCourse({ inputs, rules }: PreviousRun): boolean {
   if (!inputs) return coversEarlyRelease(rules);
-  const saved = inputs.setup.assignment;
-  return !saved || !listsExercises(readSavedCopy(saved));
+  const saved = readSavedAssignment(inputs);
+  return !saved || !listsExercises(saved);
 }
 
 /** The file must be a valid assignment. */
-function listsExercises({ bytes, path }: InputFile): boolean {
-  return 'exercises' in JSON.parse(decodeFile(bytes, path).text);
+function listsExercises(file: InputFile): boolean {
+  return 'exercises' in JSON.parse(decodeFile(file));
 }

@@ -13,6 +13,7 @@ import { shortenPath } from '../common/shorten-path.ts';
 import type { ClassSetup } from '../store/class-setup.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
+import { addEncoding } from './file-encoding.ts';
 import type { GradedInputs, WeekInputs } from './graded-inputs.ts';
 import { readInputFile, readSavedFile } from './input-files.ts';
 import { listOtherWeeks } from './other-weeks.ts';
@@ -190,16 +191,19 @@ function isStillUsed(savedPath: string, requested: string | false | undefined): 
 }
 
 function wouldReplaceAssignment(
-  { setup: { assignment: saved }, rules }: GradedInputs,
-  { assignment: path }: RunRequest,
+  inputs: GradedInputs,
+  { assignment: path, answer }: RunRequest,
   catalog: readonly Exercise[],
 ): boolean {
+  const saved = inputs.setup.assignment;
   // A pipe can only be read once, and the run still needs it.
   if (path && fileExists(path) && !statSync(path).isFile()) return false;
   const file = path
     ? readInputFile(path, 'assignment', saved)
     : saved && readSavedFile(saved, 'assignment');
-  return file !== null && isDifferentAssignment(rules, parseAssignmentFile(file, catalog));
+  if (!file) return false;
+  const decodable = addEncoding(file, [inputs], { given: answer });
+  return isDifferentAssignment(inputs.rules, parseAssignmentFile(decodable, catalog));
 }
 
 async function findRosterDoubt(

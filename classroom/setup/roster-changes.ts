@@ -11,6 +11,7 @@ import { normalizeId } from '../common/normalize.ts';
 import { shortenPath } from '../common/shorten-path.ts';
 import { parseNumber } from '../tables/numbers.ts';
 import { listRelevantColumns } from '../unparsed/needed-columns.ts';
+import { addEncoding } from './file-encoding.ts';
 import type { GradedInputs, GradeUse, InputChange, WeekInputs } from './graded-inputs.ts';
 import { readSavedFile } from './input-files.ts';
 import { isLaterWeek, listOtherWeeks } from './other-weeks.ts';
@@ -39,15 +40,17 @@ export async function listRosterEdits(
   otherWeeks: readonly WeekInputs[],
   use: GradeUse = {},
 ): Promise<RosterEdit[]> {
-  const now = await parseForWeek(inputs, { path: shortenPath(inputs.setup.roster!.path), bytes });
+  const file = { path: shortenPath(inputs.setup.roster!.path), bytes };
+  const sharing = otherWeeks.filter(
+    ({ setup }) => setup.roster?.path === inputs.setup.roster!.path,
+  );
+  const now = await parseForWeek(inputs, addEncoding(file, [inputs, ...sharing]));
   const readSaved = (week: WeekInputs) => readSavedRoster(week, undefined, now);
   const before = await readSaved(inputs);
   const findBefore = createFinder(before);
   const findNow = createFinder(now);
   const others = await Promise.all(
-    otherWeeks
-      .filter(({ setup }) => setup.roster?.path === inputs.setup.roster!.path)
-      .map(async (week) => ({ week, find: createFinder(await readSaved(week)) })),
+    sharing.map(async (week) => ({ week, find: createFinder(await readSaved(week)) })),
   );
   // Whoever had joined or left by an earlier week had also done so by this one.
   const later = others.filter(({ week }) => isLaterWeek(week, inputs));

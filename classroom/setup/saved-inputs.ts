@@ -8,8 +8,8 @@ import type { ReadClassOptions } from '../reading/read-class.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { olderClassError } from '../store/migration/unsaved-setup.ts';
 import { parseAssignmentFile } from './choose-assignment.ts';
+import { readSavedAssignment } from './file-encoding.ts';
 import { readWeekInputs } from './graded-inputs.ts';
-import { readSavedCopy } from './input-files.ts';
 import { markRepeatedCells } from './repeated-cells.ts';
 import { readCurrentRoster, readSavedRoster } from './saved-roster.ts';
 import { findGradedFolder } from './submissions.ts';
@@ -27,9 +27,7 @@ export async function readSavedInputs(
   const inputs = await readWeekInputs(data, out);
   if (!inputs) throw olderClassError(out);
   const { setup, rules } = inputs;
-  const hints = { names: inputs.names };
-  const file = setup.assignment ? { ...readSavedCopy(setup.assignment), hints } : undefined;
-  const parsed = parseAssignmentFile(file, catalog, rules);
+  const parsed = parseAssignmentFile(readSavedAssignment(inputs), catalog, rules);
   // If the assignment is the whole course, the course may have grown.
   const exercises = parsed.exercises.filter(({ exercise }) =>
     rules.exercises.some(({ id }) => id === exercise.id),

@@ -3,10 +3,11 @@ import { type RosterRules, readRoster } from '../assignment/roster.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { hashBytes } from '../intake/hash-tree.ts';
+import { addEncoding } from './file-encoding.ts';
 import type { WeekInputs } from './graded-inputs.ts';
 import { type InputFile, readSavedCopy, readSavedFile } from './input-files.ts';
 
-type Week = Pick<WeekInputs, 'setup' | 'names'> & { readonly rules: RosterRules };
+type Week = Pick<WeekInputs, 'setup' | 'knownTexts'> & { readonly rules: RosterRules };
 
 /** Identifies a cell that the class's copy of the roster leaves out. */
 export function hashCell(id: string, column: string, text: string): string {
@@ -45,12 +46,13 @@ export function restoreCells<File extends Pick<InputFile, 'trimmed'>>(
 }
 
 /** Parses a version of a week's roster as that week would. Throws ClassInputError. */
-export function parseForWeek(
-  { setup, rules, names }: Week,
+export async function parseForWeek(
+  week: Week,
   file: InputFile,
-  answers: Answers = new Answers(setup.answers),
+  answers: Answers = new Answers(week.setup.answers),
 ): Promise<RosterLearner[]> {
-  return readRoster({ ...file, sheet: setup.roster!.sheet, hints: { names } }, rules, answers);
+  const decodable = file.encoding ? file : addEncoding(file, [week]);
+  return readRoster({ ...decodable, sheet: week.setup.roster!.sheet }, week.rules, answers);
 }
 
 /** Reads the teacher's file, if the class's copy leaves anything out. Throws ClassInputError. */

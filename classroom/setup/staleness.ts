@@ -15,6 +15,7 @@ import { toReadError } from '../common/read-input-bytes.ts';
 import { shortenPath } from '../common/shorten-path.ts';
 import { readArchiveEntries } from '../intake/readers/archive-entries.ts';
 import { decodeFile } from '../tables/encoding.ts';
+import { addEncoding } from './file-encoding.ts';
 import type { GradedInputs, GradeUse, InputChange } from './graded-inputs.ts';
 import { findAssignmentFile, readSavedFile } from './input-files.ts';
 import { listOtherWeeks } from './other-weeks.ts';
@@ -114,7 +115,7 @@ async function findAssignmentChanges(
   if (!file) return [];
   const parse = (bytes: Uint8Array, graded?: GradedInputs['rules']) =>
     parseAssignment(
-      decodeFile(bytes, file.path, { names: inputs.names }).text,
+      decodeFile(addEncoding({ path: file.path, bytes }, [inputs, ...(laterWeeks ?? [])])),
       file.path,
       catalog,
       { isLenient: true, graded },

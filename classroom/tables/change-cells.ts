@@ -32,7 +32,7 @@ export function changeCells(table: Table, changes: readonly CellChange[]): Uint8
     const encoded = encoding.encode(text);
     if (encoded === null)
       throw new ClassInputError(
-        `${table.path} is stored in a code page that can't represent ${JSON.stringify(text)}.`,
+        `${table.path} isn't UTF-8, so ${JSON.stringify(text)} can't be written to it.`,
         'Save it as "CSV UTF-8" and try again.',
       );
     parts.push(bytes.subarray(offset, from), encoded);

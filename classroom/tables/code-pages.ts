@@ -1,77 +1,44 @@
-// Built as dist/code-pages.js, and only loaded for bytes that aren't UTF-8, because the detector's
-// models and the code pages' tables take over a megabyte. Import it through `load-code-pages.ts`.
+// Built as dist/code-pages.js, and only loaded for bytes that aren't UTF-8, because the code pages'
+// tables are large. Import it through `load-code-pages.ts`. TextDecoder isn't enough, because it
+// can't encode, and lacks the MS-DOS code pages and Windows' additions to EUC-KR.
 import iconv from 'iconv-lite';
-import { chardet } from 'jschardet';
+import type { Encoding } from './encoding.ts';
 
 /**
  * The code pages that spreadsheets save: those of Windows, then those of Excel's "CSV (Macintosh)"
- * and "CSV (MS-DOS)". Maps the libraries' name for each to the one that people know.
+ * and "CSV (MS-DOS)". Weeks store these names as answers, so never change one.
  */
-const codePages = {
-  cp1252: 'Windows-1252',
-  cp1250: 'Windows-1250',
-  cp1251: 'Windows-1251',
-  cp1253: 'Windows-1253',
-  cp1254: 'Windows-1254',
-  cp1255: 'Windows-1255',
-  cp1256: 'Windows-1256',
-  cp1257: 'Windows-1257',
-  gb18030: 'GBK',
-  big5hkscs: 'Big5',
-  cp932: 'Shift JIS',
-  cp949: 'EUC-KR',
-  'mac-roman': 'Macintosh',
-  cp850: 'MS-DOS (850)',
-  cp852: 'MS-DOS (852)',
-  cp857: 'MS-DOS (857)',
-  cp866: 'MS-DOS (866)',
-};
-type Label = keyof typeof codePages;
-const labels = Object.keys(codePages) as Label[];
+export const codePages: readonly Encoding[] = [
+  defineCodePage('Windows-1252', 'cp1252', 'Western European'),
+  defineCodePage('Windows-1250', 'cp1250', 'Central European'),
+  defineCodePage('Windows-1251', 'cp1251', 'Cyrillic'),
+  defineCodePage('Windows-1253', 'cp1253', 'Greek'),
+  defineCodePage('Windows-1254', 'cp1254', 'Turkish'),
+  defineCodePage('Windows-1255', 'cp1255', 'Hebrew'),
+  defineCodePage('Windows-1256', 'cp1256', 'Arabic'),
+  defineCodePage('Windows-1257', 'cp1257', 'Baltic'),
+  defineCodePage('Windows-1258', 'cp1258', 'Vietnamese'),
+  defineCodePage('Windows-874', 'cp874', 'Thai'),
+  defineCodePage('GBK', 'gb18030', 'Simplified Chinese'),
+  defineCodePage('Big5', 'big5hkscs', 'Traditional Chinese'),
+  defineCodePage('Shift-JIS', 'cp932', 'Japanese'),
+  defineCodePage('EUC-KR', 'cp949', 'Korean'),
+  defineCodePage('Macintosh', 'macroman', 'Western European'),
+  defineCodePage('DOS-850', 'cp850', 'Western European'),
+  defineCodePage('DOS-852', 'cp852', 'Central European'),
+  defineCodePage('DOS-857', 'cp857', 'Turkish'),
+  defineCodePage('DOS-866', 'cp866', 'Cyrillic'),
+];
 
-/** A character encoding from before Unicode. */
-export interface CodePage {
-  readonly name: string;
-  decode(bytes: Uint8Array): string;
-  /** Returns null if the code page lacks one of the characters. */
-  encode(text: string): Uint8Array | null;
-}
-
-export function getCodePage(label: Label): CodePage {
-  const decode = (bytes: Uint8Array) => iconv.decode(bytes, label);
-  const encode = (text: string) => {
+function defineCodePage(name: string, label: string, description: string): Encoding {
+  const decode = (bytes: Uint8Array): string => {
+    const text = iconv.decode(bytes, label);
+    // Vietnamese tone marks are stored apart from their letters.
+    return label === 'cp1258' ? text.normalize() : text;
+  };
+  const encode = (text: string): Uint8Array | null => {
     const bytes = iconv.encode(text, label);
     return decode(bytes) === text ? bytes : null;
   };
-  return { name: codePages[label], decode, encode };
-}
-
-/** Lists the code pages in which the bytes are valid, most likely first. There's always one. */
-export function listCodePages(bytes: Uint8Array): CodePage[] {
-  // A byte that a code page doesn't define becomes a control character or U+FFFD.
-  return [...new Set([...rankCodePages(keepNonAsciiPhrases(bytes)), ...labels])]
-    .map(getCodePage)
-    .filter(({ decode }) => !/[\x80-\x9f\ufffd]/.test(decode(bytes)));
-}
-
-/** The detector takes a millisecond, and an archive may repeat one folder's name for 10,000 files. */
-let lastRanking = { sample: '', ranked: [] as Label[] };
-
-function rankCodePages(sample: string): Label[] {
-  if (sample === lastRanking.sample) return lastRanking.ranked;
-  const options = { includeEncodings: labels, compatNames: false, ignoreThreshold: true };
-  const detected = chardet.detectAll(Buffer.from(sample, 'latin1'), options);
-  const ranked = detected.flatMap(({ encoding }) => labels.filter((label) => label === encoding));
-  lastRanking = { sample, ranked };
-  return ranked;
-}
-
-/**
- * Ids, addresses and English names would drown out the few words that tell the code pages apart.
- * The second byte of an East Asian character can be any from 0x40.
- */
-function keepNonAsciiPhrases(bytes: Uint8Array): string {
-  const text = Buffer.from(bytes).toString('latin1');
-  const phrases = text.match(/(?:[\x80-\xff][\x40-\x7e]?|[A-Za-z ])+/g) ?? [];
-  return phrases.filter((phrase) => /[\x80-\xff]/.test(phrase)).join('\n');
+  return { name, description, unitBytes: 1, bomBytes: 0, decode, encode };
 }

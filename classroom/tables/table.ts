@@ -1,13 +1,15 @@
 import { ClassInputError } from '../common/class-input-error.ts';
 import { countColumnNames } from './column-kinds.ts';
-import { detectEncoding, type Encoding } from './encoding.ts';
-import { type EncodingHints, maxHeaderSearchRows } from './encoding-hints.ts';
+import { type Encoding, getUnicode } from './encoding.ts';
+import { rejectNonText } from './file-format.ts';
 import { type CellSpan, type ScannedRow, type ScanResult, scanCells } from './scan-cells.ts';
 import { maxCells } from './workbook-parts.ts';
 
 const separators = [',', ';', '\t', '|'];
 /** Five for each student in the largest download. */
 const maxRows = 100_000;
+/** A table's header may follow a title and some notes. */
+const maxHeaderSearchRows = 20;
 
 /** A row below the header. */
 export interface TableRow {
@@ -41,7 +43,7 @@ export interface TableSource {
 export type CountKnownColumns = (cells: readonly string[]) => number;
 
 /**
- * Parses a CSV file with any encoding, separator and line ending, skipping empty rows and anything
+ * Parses a CSV file with any separator and line ending, skipping empty rows and anything
  * above the header. The header is the row near the top with the most known column names. Throws
  * ClassInputError with the line, the value and a fix.
  */
@@ -49,9 +51,9 @@ export function readTable(
   bytes: Uint8Array,
   path: string,
   countKnown: CountKnownColumns = countColumnNames,
-  hints?: EncodingHints,
+  encoding: Encoding = getUnicode(bytes),
 ): Table {
-  const encoding = detectEncoding(bytes, path, hints);
+  rejectNonText(bytes, path);
   const { unitBytes, bomBytes } = encoding;
   const content = bytes.subarray(bomBytes);
   // Separators, quotes and line breaks are the same single bytes in every encoding except UTF-16,

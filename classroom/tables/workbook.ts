@@ -3,8 +3,7 @@
 import { readComments } from './cell-comments.ts';
 import { formatAddress, parseRange } from './cell-references.ts';
 import { type CellValue, createCellReader } from './cell-values.ts';
-import { decodeFile } from './encoding.ts';
-import type { EncodingHints } from './encoding-hints.ts';
+import { decodeFile, type Encoding } from './encoding.ts';
 import { isXlsx } from './file-format.ts';
 import { quoteCsvCell } from './format-csv.ts';
 import type { StoredCell } from './sheet-cells.ts';
@@ -18,8 +17,6 @@ export interface Sheet {
   readonly name: string;
   readonly path: string;
   readonly text: string;
-  /** Set if the file's encoding had to be guessed. */
-  readonly encodingNote?: string | undefined;
   /** Whether the sheet's tab is hidden. */
   readonly isHidden?: boolean;
   /** In reading order. A text file has none. */
@@ -57,9 +54,9 @@ const maxCharacters = 32_000_000;
 export async function readSheets(
   bytes: Uint8Array,
   path: string,
-  hints?: EncodingHints,
+  encoding?: Encoding,
 ): Promise<Sheet[]> {
-  if (!isXlsx(bytes)) return [{ name: '', path, ...decodeFile(bytes, path, hints) }];
+  if (!isXlsx(bytes)) return [{ name: '', path, text: decodeFile({ bytes, path, encoding }) }];
   const workbook = await unpackWorkbook(bytes, path);
   return toSheets(workbook, readWorksheets(workbook));
 }

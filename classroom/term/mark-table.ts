@@ -7,7 +7,6 @@ import { readInputBytes } from '../common/read-input-bytes.ts';
 import { noStudentsError } from '../export/lms-table/find-rows.ts';
 import { findScaleLabel } from '../export/lms-table/grade-column.ts';
 import { type EditableTable, openTable } from '../export/lms-table/open-table.ts';
-import { toEncodingHints } from '../export/lms-table/table-file.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
 import { isCanvasMetadataRow, isTestStudent } from '../tables/canvas-gradebook.ts';
 import { parseNumber } from '../tables/numbers.ts';
@@ -57,7 +56,7 @@ async function readMarks(source: string, term: Term) {
   const { path, name } = splitSource(source);
   const file = { bytes: readInputBytes(path, 'table'), path };
   const sheetFix = `Add a header that only one sheet has to the file name, as in ${path}#Exam, or save the sheet as its own file. The sheets are`;
-  const opened = await openTable(file, name, toEncodingHints(term.rows), sheetFix);
+  const opened = await openTable(file, name, term.rows, sheetFix);
   const { table } = opened;
   const column = findMarkColumn(table, path, name, findMarkOwners(term, table, -1).columns);
   const { columns, owners } = findMarkOwners(term, table, column);

@@ -4,9 +4,10 @@ import { listNameVariants } from '../../common/normalize.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { renderFeedbackPage } from '../../pages/feedback-page.ts';
 import { readTable } from '../../tables/table.ts';
+import { matchEncoding } from '../lms-table/match-encoding.ts';
 import { matchLearners } from '../lms-table/match-learners.ts';
 import { uploadOrderAdvice } from '../lms-table/moodle-rules.ts';
-import { type TableFile, toEncodingHints } from '../lms-table/table-file.ts';
+import type { TableFile } from '../lms-table/table-file.ts';
 import {
   type Delivery,
   type DeliveryPlan,
@@ -81,7 +82,7 @@ function mailboxesOverlap(a: Mailbox, b: Mailbox): boolean {
  * cells like `Participant 4711` count.
  */
 function readWorksheet(rows: readonly GradebookRow[], file: TableFile): Mailbox[] {
-  const table = readTable(file.bytes, file.path, undefined, toEncodingHints(rows));
+  const table = readTable(file.bytes, file.path, undefined, matchEncoding(file, rows));
   const numbers = table.rows.map(({ cells }) => cells.map(parseParticipantNumber).find(Boolean));
   if (!numbers.some(Boolean))
     throw new ClassInputError(

@@ -20,8 +20,9 @@ import { readTable, type Table } from '../../tables/table.ts';
 import { createExportResult, type ExportResult } from '../export-result.ts';
 import { getOutcome, listUngraded } from '../outcome.ts';
 import { type GradeProblem, type Obstacle, scaleOutcome, withProblems } from './grade-problems.ts';
+import { matchEncoding } from './match-encoding.ts';
 import { matchLearners } from './match-learners.ts';
-import { type TableFile, toEncodingHints } from './table-file.ts';
+import type { TableFile } from './table-file.ts';
 
 /**
  * The column that receives the scores. `maxPoints` is its value in Canvas, or null for a new
@@ -50,7 +51,12 @@ const obstacles = {
  * Upstream: lib/gradebook_importer.rb.
  */
 export function fillCanvas(gradebook: Gradebook, file: TableFile): ExportResult {
-  const table = readTable(file.bytes, file.path, undefined, toEncodingHints(gradebook.rows));
+  const table = readTable(
+    file.bytes,
+    file.path,
+    undefined,
+    matchEncoding(file, gradebook.rows, file.column ?? gradebook.rules.title),
+  );
   requireCanvasGradebook(table);
   const { learners, unmatched, remarks } = matchLearners(
     gradebook.rows,

@@ -32,7 +32,7 @@ import {
 import { fillMoodle } from './moodle.ts';
 import { createWorksheetCheck } from './moodle-rules.ts';
 import { type EditableTable, openTable } from './open-table.ts';
-import { listStudents, type TableFile, toEncodingHints } from './table-file.ts';
+import { listStudents, type TableFile } from './table-file.ts';
 import { explainUncalculated, listUncalculated } from './uncalculated.ts';
 
 /** The reasons why a grade can't be written, each with its fix. */
@@ -74,7 +74,7 @@ interface FillTarget extends EditableTable {
  */
 export async function fillTable(grades: Gradebook, file: TableFile): Promise<ExportResult> {
   const name = file.column ?? grades.rules.title;
-  const opened = await openTable(file, name, toEncodingHints(grades.rows));
+  const opened = await openTable(file, name, grades.rows);
   const platformResult = fillForPlatform(opened.table.header, grades, file);
   if (platformResult) return platformResult;
   const { table } = opened;
@@ -151,7 +151,6 @@ function fillColumn(target: FillTarget, grades: Gradebook, file: TableFile): Exp
     `${table.path}: the column "${table.header[column]}" has ${pluralize(written.size + unchangedCount, 'grade')} from this class.`,
     `They are out of ${outOf}, ${source}`,
     `Students were matched by ${[...new Set(found.columns)].map((index) => `"${table.header[index]}"`).join(', ')}.`,
-    table.source.encoding.note ?? false,
     ...formatSection('Replaced', replaced),
     ...formatSection('Above the maximum, so check that your gradebook accepts them', aboveMax),
     ...formatSection('Excused, so their cells are unchanged', listExcusedNames(grades)),

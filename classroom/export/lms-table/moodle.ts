@@ -25,9 +25,10 @@ import {
   scaleOutcome,
   withProblems,
 } from './grade-problems.ts';
+import { matchEncoding } from './match-encoding.ts';
 import { matchLearners } from './match-learners.ts';
 import { createWorksheetCheck, moodleObstacles, uploadOrderAdvice } from './moodle-rules.ts';
-import { type TableFile, toEncodingHints } from './table-file.ts';
+import type { TableFile } from './table-file.ts';
 
 /**
  * Fills a Moodle offline grading worksheet, in any language, with comments and with grades on
@@ -35,7 +36,7 @@ import { type TableFile, toEncodingHints } from './table-file.ts';
  * Upstream: mod/assign/feedback/offline/importgradeslib.php.
  */
 export function fillMoodle(gradebook: Gradebook, file: TableFile): ExportResult {
-  const table = readTable(file.bytes, file.path, undefined, toEncodingHints(gradebook.rows));
+  const table = readTable(file.bytes, file.path, undefined, matchEncoding(file, gradebook.rows));
   const columns = findColumns(table);
   const match = matchLearners(gradebook.rows, file, table);
   const checkWorksheet = createWorksheetCheck(table, columns.grade);
@@ -79,7 +80,6 @@ export function fillMoodle(gradebook: Gradebook, file: TableFile): ExportResult 
   const excused = matched.filter((row) => row.excused).map(({ learner }) => learner.id);
   const ungraded = listUngraded(matched, file.zeros);
   const result = createExportResult(changeCells(table, changes), ungraded, [
-    table.source.encoding.note ?? false,
     ...match.remarks,
     excused.length > 0 &&
       `Excused and left unchanged (Moodle's worksheet has no way to mark this): ${excused.join(', ')}.`,

@@ -1,7 +1,7 @@
 import { ClassInputError } from '../../common/class-input-error.ts';
+import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import { changeCells } from '../../tables/change-cells.ts';
 import { countColumnNames } from '../../tables/column-kinds.ts';
-import type { EncodingHints } from '../../tables/encoding-hints.ts';
 import { isXlsx } from '../../tables/file-format.ts';
 import { formatTableNumber, hasDecimalCommas } from '../../tables/numbers.ts';
 import { type CellInfo, SheetEditor } from '../../tables/sheet-editor.ts';
@@ -10,6 +10,7 @@ import { type CellAnnotation, type Sheet, toSheets } from '../../tables/workbook
 import { unpackWorkbook } from '../../tables/workbook-parts.ts';
 import { readWorksheets } from '../../tables/worksheets.ts';
 import { listMatchingColumns } from './grade-column.ts';
+import { matchEncoding } from './match-encoding.ts';
 import type { TableFile } from './table-file.ts';
 import { explainUncalculated, listUncalculated } from './uncalculated.ts';
 
@@ -30,7 +31,7 @@ export interface EditableTable {
 export async function openTable(
   file: Omit<TableFile, 'getNames'>,
   name: string | undefined,
-  hints: EncodingHints,
+  rows: readonly Pick<GradebookRow, 'learner'>[],
   sheetFix = 'Choose one with --sheet',
 ): Promise<EditableTable> {
   const { bytes, path } = file;
@@ -43,7 +44,8 @@ export async function openTable(
     return countColumnNames(cells) + (hasColumn ? 1 + filled / 100_000 : 0);
   };
   if (!isXlsx(bytes)) {
-    if (file.sheet === undefined) return openText(readTable(bytes, path, scoreHeaderRow, hints));
+    if (file.sheet === undefined)
+      return openText(readTable(bytes, path, scoreHeaderRow, matchEncoding(file, rows, name)));
     throw new ClassInputError(`${path} is a text file, so it has no sheets.`, 'Remove --sheet.');
   }
   const read = (sheet: Sheet) => readTable(Buffer.from(sheet.text), sheet.path, scoreHeaderRow);

@@ -1,6 +1,5 @@
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
 import type { KnownNames } from '../../store/known-names.ts';
-import type { EncodingHints } from '../../tables/encoding-hints.ts';
 import type { LineNotes } from '../notes.ts';
 
 /** The teacher's options for filling grades into an existing table. */
@@ -37,9 +36,4 @@ export function listStudents(
   { getNames, others = [] }: TableFile,
 ): Student[] {
   return [...rows, ...others].map((row) => ({ ...row.learner, ...getNames(row.learner), row }));
-}
-
-/** A table that isn't UTF-8 is read in the encoding in which it lists these students. */
-export function toEncodingHints(rows: readonly Pick<GradebookRow, 'learner'>[]): EncodingHints {
-  return { names: rows.flatMap(({ learner }) => [learner.id, learner.name]) };
 }

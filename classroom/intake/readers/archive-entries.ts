@@ -136,8 +136,7 @@ async function* readZipEntries(path: string): AsyncGenerator<ArchiveEntry> {
   const zip = await openZip(path);
   try {
     for await (const entry of zip.eachEntry()) {
-      const storedName = getStoredName(entry);
-      const name = toForwardSlashes(storedName);
+      const name = toForwardSlashes(getStoredName(entry));
       const isLink = getFileType(entry) === constants.S_IFLNK;
       yield {
         name,
@@ -147,7 +146,7 @@ async function* readZipEntries(path: string): AsyncGenerator<ArchiveEntry> {
         modifiedAt: entry.getLastModDate({ timezone: 'UTC' }),
         isZoneless: !hasUtcTime(entry),
         problem: findProblem(entry),
-        getDecodedName: () => decodeName(storedName)[0]!.name.replaceAll('\\', '/'),
+        getDecodedName: () => decodePath(name),
         read: () => zip.openReadStreamPromise(entry),
       };
     }
@@ -170,8 +169,15 @@ function getStoredName({ fileNameRaw, extraFields, generalPurposeBitFlag }: Entr
  * Shift JIS, that byte can also be half of a character.
  */
 function toForwardSlashes(name: Buffer): Buffer {
-  if (!name.includes('\\') || !decodeName(name)[0]!.name.includes('\\')) return name;
+  if (!name.includes('\\') || decodeName(name).some((one) => !one.name.includes('\\'))) return name;
   return Buffer.from(name.toString('latin1').replaceAll('\\', '/'), 'latin1');
+}
+
+/** Decodes each segment on its own, so that a folder has the same name for all of its files. */
+function decodePath(path: Buffer): string {
+  const segments = path.toString('latin1').split('/');
+  const names = segments.map((segment) => decodeName(Buffer.from(segment, 'latin1'))[0]!.name);
+  return names.join('/').replace(/\\\/?/g, '/');
 }
 
 /** Zips created on Unix store the file mode in the upper 16 bits of the attributes, or else 0. */

@@ -2,12 +2,12 @@ import { lstatSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { ClassInputError } from '../../common/class-input-error.ts';
 import { isForbidden, tolerate } from '../../common/file-errors.ts';
-import { decodeIfText } from '../../tables/encoding.ts';
 import { readSheets, type Sheet } from '../../tables/workbook.ts';
 import { draftsFolderPattern, getEntryKind, isOutputDir } from '../entry.ts';
 import { encodePath, readDirectory } from '../file-name.ts';
 import { toForbiddenFile } from '../forbidden-file.ts';
 import { intakeLimits } from '../intake-limits.ts';
+import { toSideFile } from '../search-code-pages.ts';
 import { isDocumentName, isIrrelevantPath, type SideFile } from '../side-file.ts';
 
 const workbookName = /\.xls[xm]$/i;
@@ -53,7 +53,7 @@ export async function readSideFiles(
 async function readFile(path: string, name: string): Promise<SideFile[]> {
   const bytes = readFileSync(encodePath(path));
   if (bytes.length === 0) return [];
-  if (!workbookName.test(name)) return [{ name, text: decodeIfText(bytes) }];
+  if (!workbookName.test(name)) return [toSideFile(name, bytes)];
   return (await readSheets(bytes, name)).map((sheet) => ({ name, text: withComments(sheet) }));
 }
 

@@ -41,7 +41,7 @@ function listLoadedFiles(dir: string, ...args: string[]): string[] {
   return urls.filter((url) => url.includes('/dist/chunks/')).map((url) => fileURLToPath(url));
 }
 
-it('keeps the code page libraries out of every other file', () => {
+it('keeps the code pages out of every other file', () => {
   const files = readdirSync(builtFile(), { recursive: true, encoding: 'utf8' }).filter(
     (file) => /\.c?js$/.test(file) && /big5hkscs/i.test(readFileSync(builtFile(file), 'utf8')),
   );

@@ -1,0 +1,18 @@
+import { decodeText } from '../../../text/index.ts';
+import type { Encoding } from '../../tables/encoding.ts';
+import { loadCodePages } from '../../tables/load-code-pages.ts';
+import { listNonAsciiWords } from '../../tables/readings.ts';
+
+/**
+ * A few names in GBK are also valid UTF-8, where 谢伟 reads as `лΰ`, and 0.13.0 could read such a file
+ * as GBK. Returns GBK if a week's `knownTexts` show that it read these bytes that way.
+ */
+export function findGbkReading(
+  bytes: Uint8Array,
+  knownTexts: readonly string[],
+): Encoding | undefined {
+  const known = new Set(knownTexts.flatMap(listNonAsciiWords));
+  const hasKnown = (text: string): boolean => listNonAsciiWords(text).some((one) => known.has(one));
+  if (hasKnown(decodeText(bytes)) || !hasKnown(new TextDecoder('gbk').decode(bytes))) return;
+  return loadCodePages().find(({ name }) => name === 'GBK');
+}
