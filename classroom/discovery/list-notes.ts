@@ -82,5 +82,7 @@ function describeOlderUploads(learners: readonly LearnerSubmissions[]): string[]
 function describeNonUtf8Names({ nonUtf8Names }: ClassSubmissions): string[] {
   if (nonUtf8Names.length === 0) return [];
   const names = formatNameList(nonUtf8Names.map(({ name, encoding }) => `"${name}" (${encoding})`));
-  return [`These names aren't stored as UTF-8, so they were read in another encoding: ${names}.`];
+  return [
+    `These names aren't stored as UTF-8, so they were read in another encoding: ${names}. To correct a spelling, rename the file or list its owner in the roster.`,
+  ];
 }

@@ -6,7 +6,7 @@ import { decodeFile } from '../tables/encoding.ts';
 import { addEncoding } from './file-encoding.ts';
 
 function decode(bytes: Uint8Array, answer?: string): string {
-  const given = answer === undefined ? {} : { 'encoding of r.csv': answer };
+  const given = answer === undefined ? undefined : { 'encoding of r.csv': answer };
   return decodeFile(addEncoding({ bytes, path: 'term/r.csv' }, [], { given }));
 }
 
@@ -84,7 +84,7 @@ it.each([
   ['PK\x03\x04..Index/Document.iwa', 'Apple Numbers'],
   ['\xd0\xcf\x11\xe0', '(.xls)'],
   ['<html><table><tr><td>id', 'a web page'],
-  ['id\nAnn\0\0\0\0', 'a zero byte'],
+  ['id\nJos\xe9\0', 'a zero byte'],
 ])("says what a file is if it isn't plain text: %j", (start, kind) => {
   expect(() => decode(Buffer.from(start, 'latin1'))).toThrow(kind);
 });

@@ -106,25 +106,33 @@ function wasGradedWith({ setup }: Week, file: InputFile): boolean {
   );
 }
 
-/** Quotes as few cells as it takes to tell the readings apart. */
 function listChoices(readings: readonly Reading[]): Choices {
   const distinct = listDistinctReadings(readings);
-  let samples: string[][] = distinct.map(() => []);
-  const count = (lists: readonly string[][]): number => new Set(lists.map(String)).size;
-  for (const index of orderCells(distinct[0]!)) {
-    const longer = distinct.map(({ cells }, at) => [...samples[at]!, abbreviate(cells[index]!)]);
-    if (samples[0]!.length === 0 || count(longer) > count(samples)) samples = longer;
-    if (count(samples) === distinct.length) break;
-  }
+  const shown = chooseSamples(distinct);
   return Object.fromEntries(
-    distinct.map(({ encoding }, at) => [
-      encoding.name,
-      `${samples[at]!.join(', ')} (${encoding.description})`,
+    distinct.map((one) => [
+      one.encoding.name,
+      `${quote(one, shown)} (${one.encoding.description})`,
     ]),
   );
 }
 
-/** Lists the indexes of a reading's cells, last first, because the first ones may be headers. */
-function orderCells({ cells }: Reading): number[] {
-  return [...cells.keys()].filter((index) => cells[index]!.trim() !== '').reverse();
+/** Returns the indexes of as few cells as it takes to tell the readings apart. */
+function chooseSamples(readings: readonly Reading[]): number[] {
+  const countSpellings = (indexes: readonly number[]): number =>
+    new Set(readings.map((one) => quote(one, indexes))).size;
+  const { cells } = readings[0]!;
+  let shown: number[] = [];
+  // Start at the end, because the first cells may be headers.
+  for (const index of [...cells.keys()].filter((one) => cells[one]).reverse()) {
+    const count = countSpellings([...shown, index]);
+    if (shown.length > 0 && count === countSpellings(shown)) continue;
+    shown = countSpellings([index]) === count ? [index] : [...shown, index];
+    if (count === readings.length) break;
+  }
+  return shown;
+}
+
+function quote({ cells }: Reading, indexes: readonly number[]): string {
+  return indexes.map((index) => abbreviate(cells[index] ?? '')).join(', ');
 }

@@ -33,13 +33,12 @@ export function listCodePageReadings(bytes: Uint8Array): Reading[] {
 function listReadings({ bytes, path }: TextFile): Reading[] {
   rejectNonText(bytes, path);
   if (!bytes.includes(0)) return listCodePageReadings(bytes);
-  const readings = [defineUnicode('utf-16le', 0), defineUnicode('utf-16be', 0)].flatMap(
-    (encoding) => {
-      const text = encoding.decode(bytes);
-      const isText = separators.test(text) && !text.includes('\0') && !text.includes('\ufffd');
-      return isText ? { encoding, cells: text.split(separators) } : [];
-    },
-  );
+  const readings = (['utf-16le', 'utf-16be', 'utf-8'] as const).flatMap((label) => {
+    const encoding = defineUnicode(label, 0);
+    const text = encoding.decode(bytes);
+    const isText = separators.test(text) && Buffer.compare(encoding.encode(text)!, bytes) === 0;
+    return isText ? { encoding, cells: text.split(separators) } : [];
+  });
   if (readings.length > 0) return readings;
   throw new ClassInputError(
     `${path} isn't a text file, because it contains a zero byte.`,
@@ -68,7 +67,7 @@ export function matchReadings(file: TextFile, known: readonly string[]): Reading
     cells.filter(isColumnName).length;
   const counts = all.map(({ cells }) => countKnown(cells));
   const isConfirmed = Math.max(...counts) > 0;
-  if (all[0]!.encoding.unitBytes === 1) {
+  if (!file.bytes.includes(0)) {
     const cells = listNonAsciiCells(decodeText(file.bytes));
     const valid = cells.filter((cell) => !cell.includes('\ufffd'));
     // A few names in a code page are valid UTF-8 by chance.
@@ -88,13 +87,13 @@ export function listDistinctReadings(readings: readonly Reading[]): Reading[] {
 
 /** Lists the words that a code page could misspell. A symbol is part of its word. */
 export function listNonAsciiWords(text: string): string[] {
-  const words = text.normalize().match(/(?:[A-Za-z]|[^\p{ASCII}\s])+/gu) ?? [];
+  const words = text.normalize().match(/[A-Za-z[^\p{ASCII}\s]]+/gv) ?? [];
   return words.filter(isNonAscii).map((word) => word.toLowerCase());
 }
 
 /** Recognizes a standard column. Symbols rule it out, because a misread name can spell `I┴D`. */
 export function isColumnName(cell: string): boolean {
-  return /^[\p{L}\p{ASCII}]+$/u.test(cell) && getColumnKind(cell) !== undefined;
+  return /^[\p{L} -~]+$/u.test(cell) && getColumnKind(cell) !== undefined;
 }
 
 /** Splits a table or JSON at its separators and quotes, and keeps the pieces that aren't ASCII. */

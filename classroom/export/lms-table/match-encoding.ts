@@ -1,5 +1,6 @@
 import { ClassInputError } from '../../common/class-input-error.ts';
 import type { GradebookRow } from '../../gradebook/gradebook.ts';
+import { findGbkReading } from '../../store/migration/gbk-roster.ts';
 import {
   type Encoding,
   getUnicode,
@@ -18,8 +19,8 @@ export function matchEncoding(
   rows: readonly Pick<GradebookRow, 'learner'>[],
   column = '',
 ): Encoding {
-  if (isUnicode(file.bytes)) return getUnicode(file.bytes);
   const known = [column, ...rows.flatMap(({ learner }) => [learner.id, learner.name])];
+  if (isUnicode(file.bytes)) return findGbkReading(file.bytes, known) ?? getUnicode(file.bytes);
   const { best, isConfirmed } = matchReadings(file, known);
   // Names in ASCII are the same in every code page.
   if (!isConfirmed && known.flatMap(listNonAsciiWords).length > 0)

@@ -5,7 +5,7 @@ import { listNonAsciiWords } from '../../tables/readings.ts';
 
 /**
  * A few names in GBK are also valid UTF-8, where 谢伟 reads as `лΰ`, and 0.13.0 could read such a file
- * as GBK. Returns GBK if a week's `knownTexts` show that it read these bytes that way.
+ * as GBK. Returns GBK if a week's `knownTexts` only appear in that reading of the bytes.
  */
 export function findGbkReading(
   bytes: Uint8Array,
