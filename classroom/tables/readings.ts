@@ -47,7 +47,7 @@ function listReadings({ bytes, path }: TextFile): Reading[] {
 }
 
 /** How well the possible readings of a file agree with what's known. */
-export interface ReadingMatch {
+interface ReadingMatch {
   readonly all: readonly Reading[];
   /** The readings with the most known words and column names. */
   readonly best: readonly Reading[];
