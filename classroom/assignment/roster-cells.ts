@@ -2,6 +2,7 @@
 // hand-edited spreadsheets in many languages, so they also contain totals, captions and
 // placeholders.
 import { ClassInputError } from '../common/class-input-error.ts';
+import { isGroupPlaceholder } from './moodle-placeholders.ts';
 
 /**
  * Parses a student id, undoing what spreadsheets do to it: a `#` or `'` prefix, an `="…"` wrapper,
@@ -99,6 +100,7 @@ export function isBlankValue(text: string): boolean {
  */
 export function isNoGroup(text: string): boolean {
   return (
+    isGroupPlaceholder(text) ||
     (isBlankValue(text) && !/^\p{sc=Latin}$/u.test(text)) ||
     /^[([]?(?:(?:no|not|keine?|ohne|sans|aucune?|sin|sem|nessun|geen|ingen|без|нет)\b\D*(?:gr[ou]+p|groep|team|[eé]quip|assigned)\D*|none|unassigned|ungrouped|individual|alone|solo|tb[ad]|einzeln?|allein|未分组)[)\]]?$/i.test(
       text,

@@ -14,6 +14,10 @@ export interface RosterLearner {
    * about a column.
    */
   readonly team?: 'by-header' | 'by-answer';
+  /** True if they were put in the team by name, such as by a partner, whatever their section is. */
+  readonly isListedTeam?: boolean;
+  /** Set if the roster leaves their team open. `teams` has the candidates, if any are known. */
+  readonly unknownTeam?: { readonly reason: string; readonly teams: readonly string[] } | undefined;
   readonly extension: Extension | null;
   /**
    * The submission time according to the roster, which overrides the files' times. Null if the

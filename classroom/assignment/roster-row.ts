@@ -3,6 +3,7 @@ import { listOtherAssignmentColumns } from '../tables/gradescope-gradebook.ts';
 import type { TableRow } from '../tables/table.ts';
 import { type Account, parseAccount } from './account.ts';
 import type { Answers } from './answers.ts';
+import { isGroupPlaceholder } from './moodle-placeholders.ts';
 import type { WorksheetRow } from './moodle-worksheet.ts';
 import { isNoGroup } from './roster-cells.ts';
 import type { RosterLearner } from './roster-learner.ts';
@@ -80,17 +81,23 @@ function areOneToOne(rows: readonly TableRow[], a: number, b: number): boolean {
 export function createGroupParser(
   header: readonly RosterColumn[],
   rows: readonly TableRow[],
-): (cells: readonly string[]) => Pick<RosterLearner, 'group' | 'team'> {
-  const groupColumn = header.findIndex(
-    ({ kind }, index) => kind === 'group' && rows.some(({ cells }) => !isNoGroup(cells[index]!)),
-  );
+): (cells: readonly string[]) => Pick<RosterLearner, 'group' | 'team' | 'unknownTeam'> {
+  const findColumn = (isWanted: (text: string) => boolean): number =>
+    header.findIndex(
+      ({ kind }, index) => kind === 'group' && rows.some(({ cells }) => isWanted(cells[index]!)),
+    );
+  const namesColumn = findColumn((text) => !isNoGroup(text));
+  const groupColumn = namesColumn >= 0 ? namesColumn : findColumn(isGroupPlaceholder);
   const count = (text: string) => rows.filter(({ cells }) => cells[groupColumn] === text).length;
   const hasZero = count('0') > 1 && count('0') <= count('1');
   const isTeam = mentions(header[groupColumn]?.title ?? '', 'team');
-  return ({ [groupColumn]: group = '' }) =>
-    isNoGroup(group) && !(hasZero && group === '0')
+  return ({ [groupColumn]: group = '' }) => {
+    if (isGroupPlaceholder(group))
+      return { group: '', unknownTeam: { reason: `The roster only says "${group}"`, teams: [] } };
+    return isNoGroup(group) && !(hasZero && group === '0')
       ? { group: '' }
       : { group, ...(isTeam && { team: 'by-header' }) };
+  };
 }
 
 /** A roster row whose cells are looked up by column kind. */

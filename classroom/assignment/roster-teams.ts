@@ -1,8 +1,11 @@
+import { ClassInputError } from '../common/class-input-error.ts';
+import { formatNameList } from '../common/format-name-list.ts';
 import type { Answers } from './answers.ts';
 import { NameSearch } from './name-search.ts';
 import { isNoGroup } from './roster-cells.ts';
 import type { RosterLearner } from './roster-learner.ts';
-import { normalizeTeamName } from './team-names.ts';
+import { normalizeTeamName, TeamNames } from './team-names.ts';
+import { splitTeams } from './team-sections.ts';
 
 /**
  * Groups students into teams according to the `team` and `partner` answers. Unlike other answers,
@@ -26,9 +29,42 @@ export function formTeams(learners: readonly RosterLearner[], answers: Answers):
   const teamed = learners.map((learner): RosterLearner => {
     const ids = partners.get(learner.id)!;
     const group = ids.length > 1 ? ids.join(' + ') : getCellsMeaning(learner, 'team')[0];
-    return group ? { ...learner, group, team: 'by-answer' } : learner;
+    if (!group) return learner;
+    const listed = ids.length > 1 && { isListedTeam: true };
+    return { ...learner, ...listed, group, team: 'by-answer', unknownTeam: undefined };
   });
-  return unifySpellings(teamed);
+  const split = splitTeams(unifySpellings(teamed), answers);
+  return split.map((learner) =>
+    learner.unknownTeam ? joinTeam(learner, split, answers) : learner,
+  );
+}
+
+/** Returns the subject of the answer that says which team a student is in. */
+export function formatTeamSubject({ id }: RosterLearner): string {
+  return `team of ${id}`;
+}
+
+/** Applies the answer about a student whose team the roster leaves open. */
+function joinTeam(
+  learner: RosterLearner,
+  roster: readonly RosterLearner[],
+  answers: Answers,
+): RosterLearner {
+  const joined = answers.tryParse(formatTeamSubject(learner), (answer) => {
+    if (answer === 'ignore') return { group: '' };
+    const members = new TeamNames(roster, ({ group }) => group).find(answer);
+    const [member] = members;
+    if (member && members.every(({ group }) => group === member.group))
+      return { group: member.group, isListedTeam: true, ...(member.team && { team: member.team }) };
+    const teams = new Set((member ? members : roster).flatMap(({ group }) => group || []));
+    throw new ClassInputError(
+      `"${answer}" isn't the name of ${member ? 'a single' : 'any'} team.`,
+      `Answer with ${formatNameList([...teams, 'ignore'].map((name) => `"${name}"`))}.`,
+    );
+  });
+  return joined || answers.ignoresRest
+    ? { ...learner, ...joined, unknownTeam: undefined }
+    : learner;
 }
 
 /** "Team 1", "team 1" and "Team1" are one team, which goes by its most common spelling. */

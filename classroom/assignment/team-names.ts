@@ -6,6 +6,9 @@ const labels = ['team', 'group', 'gruppe', 'groupe', 'grupo', 'equipe', 'equipo'
 /** Matches the "team" in a normalized name such as `team raft` or `team3`. */
 export const teamLabelPattern = new RegExp(`^(?:${labels.join('|')})(?:[ _#.-]+|(?=\\d))`);
 
+/** A team that was split by section is named like `Monday / 1`. */
+export const sectionSeparator = ' / ';
+
 /** One way to compare a team's name with what someone wrote. */
 interface NameMatcher {
   readonly listKeys: (name: string) => string[];
@@ -16,12 +19,12 @@ interface NameMatcher {
 const matchers: readonly NameMatcher[] = [
   { listKeys: (name) => [name, formatTeam(name)], toKey: (query) => query },
   { listKeys: (name) => [name, formatTeam(name)].map(normalizeId), toKey: normalizeId },
-  { listKeys: (name) => [joinTeamName(name)], toKey: joinTeamName },
+  { listKeys: (name) => listForms(name, (own) => [own]), toKey: joinTeamName },
   { listKeys: listNameVariants, toKey: normalizeId },
 ];
 
 const aliasMatcher: NameMatcher = {
-  listKeys: (name) => listTeamAliases(name).map(joinTeamName),
+  listKeys: (name) => listForms(name, listTeamAliases),
   toKey: joinTeamName,
 };
 
@@ -50,6 +53,16 @@ export class TeamNames<Student> {
     }
     return [];
   }
+}
+
+/** Joins each spelling of a team's name. A section's team goes by those with or without the section. */
+function listForms(name: string, listSpellings: (own: string) => string[]): string[] {
+  const parts = name.split(sectionSeparator);
+  const own = parts.pop()!;
+  const section = parts.join(' ');
+  return listSpellings(own)
+    .flatMap((one) => (section ? [one, `${section} ${one}`, `${one} ${section}`] : one))
+    .map(joinTeamName);
 }
 
 /** Lists what else a team may call itself: "Raft" for "Team Raft", and "Team 3" for "3". */

@@ -3,6 +3,7 @@
 // uploads don't show if someone is absent. So no one gets a teammate's work without `--groups`.
 
 import { escapeControlChars } from '../../text/index.ts';
+import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { mentions } from '../assignment/vocabulary.ts';
 import { needsGroups } from '../authors/decide-authors.ts';
 import { formatNameList } from '../common/format-name-list.ts';
@@ -37,6 +38,16 @@ export function areSections(learners: readonly MatchedLearner[]): boolean {
 /** The question lists this many teams, which is enough to recognize another week's roster. */
 const maxShownTeams = 20;
 
+/** Lists the students' teams for a question, one per line. */
+export function formatTeams(students: readonly RosterLearner[]): string[] {
+  const teams = [...Map.groupBy(students, ({ group }) => group || 'still open')].map(
+    ([team, people]) =>
+      `  ${escapeControlChars(team)}: ${formatNameList(people.map(({ name }) => name))}`,
+  );
+  const hiddenCount = teams.length - maxShownTeams;
+  return hiddenCount > 0 ? [...teams.slice(0, maxShownTeams), `  and ${hiddenCount} more`] : teams;
+}
+
 /** Asks whether the groups are teams, if a student would get a teammate's work. */
 export function askAboutGroups(
   { learners, authors, groups }: ClassSubmissions,
@@ -52,11 +63,6 @@ export function askAboutGroups(
   const members = learners
     .map(({ person }) => person)
     .filter(({ id }) => context.unconfirmed.has(id));
-  const teams = [...Map.groupBy(members, ({ group }) => group)].map(
-    ([team, people]) =>
-      `  ${escapeControlChars(team)}: ${formatNameList(people.map(({ name }) => name))}`,
-  );
-  const hiddenCount = teams.length - maxShownTeams;
   return [
     {
       about: 'groups',
@@ -65,8 +71,7 @@ export function askAboutGroups(
       text: `Are the roster's groups teams that share one grade this week? If so, these students get a teammate's work: ${formatNameList(waiting.map(formatLearner))}.`,
       remedy: [
         'Check that these are the groups of this week:',
-        ...teams.slice(0, maxShownTeams),
-        ...(hiddenCount > 0 ? [`  and ${hiddenCount} more`] : []),
+        ...formatTeams(members),
         'If they are teams, run `class grade` again with `--groups teams`. If each student works alone, use `--groups sections`.',
       ].join('\n'),
     },

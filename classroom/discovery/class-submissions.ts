@@ -128,6 +128,8 @@ export interface ClassSubmissions {
   readonly answers: Answers;
   /** Returns whether the teacher ignores an upload that an earlier run has read. */
   readonly isIgnoredRecord?: (upload: UploadRecord) => boolean;
+  /** The team that each student has already been graded with. */
+  readonly gradedTeams?: ReadonlyMap<string, string> | undefined;
   /** The last run's questions, under this run's student ids. */
   readonly asked?: readonly {
     subject?: string;

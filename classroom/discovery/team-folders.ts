@@ -155,7 +155,7 @@ function joinTeam(learner: MatchedLearner, { name, owners, members }: GroupFolde
   const shared = owners.filter((one) => !members.includes(one));
   return {
     ...learner,
-    person: { ...learner.person, group: name, team: 'by-answer' },
+    person: { ...learner.person, group: name, team: 'by-answer', isListedTeam: true },
     submissions: [learner, ...shared].flatMap(({ submissions }) => submissions),
     matchReasons: [...learner.matchReasons, `shares the work in the team folder "${name}"`],
   };

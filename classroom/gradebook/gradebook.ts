@@ -5,7 +5,7 @@ import { withExtension } from '../discovery/extensions.ts';
 import type { Decision } from '../store/adjustments.ts';
 import type { Evidence } from '../store/evidence.ts';
 import type { JobSummary, StoredLearner, StoredWork } from '../store/parse-rows.ts';
-import type { Question, StoredQuestion } from '../store/questions.ts';
+import { postponeAuthors, type Question, type StoredQuestion } from '../store/questions.ts';
 import type { UncertainTimes } from '../store/uncertain-times.ts';
 import { decideTimes } from '../times/decide-time.ts';
 import { getAttemptLateness, getDeadline } from '../times/upload-time.ts';
@@ -164,7 +164,9 @@ export function computeGradebook(rules: GradingRules, input: GradebookInput): Gr
     };
   });
   const of = sumPoints(rules.exercises.map(({ points }) => points));
-  const questions = unanswered.filter((question) => isQuestionOpen(question, rows));
+  const questions = postponeAuthors(unanswered).filter((question) =>
+    isQuestionOpen(question, rows),
+  );
   const unsureTimes = listUncertainTimes({ rows, rules, questions }, uploads, input.unsureTimes);
   return { rules, rows, of, questions, unsureTimes, sharedUploads: marks.listSharedUploads() };
 }

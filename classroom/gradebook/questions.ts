@@ -60,10 +60,12 @@ export function isQuestionOpen(
   const { about, learners, attempts } = question;
   // Comments and excuses depend on who a student is, even if all their points are set manually.
   if (about === 'person') return true;
+  // Work that matches no one may find its owners once the teams are known.
+  const isWaiting = (cell: GradebookCell) => cell.held || (about === 'groups' && cell.open);
   const dependsOn = (cell: GradebookCell, learner: string) =>
     about === 'time' || about === 'extension'
       ? takesPenalty(cell) && (attempts?.includes(getDatedAttempt(cell)) ?? about === 'extension')
-      : cell.held && listHeldExercises(question, learner).includes(cell.exercise);
+      : isWaiting(cell) && listHeldExercises(question, learner).includes(cell.exercise);
   return rows.some(
     ({ learner, excused, cells }) =>
       !excused &&

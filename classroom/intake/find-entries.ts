@@ -101,9 +101,12 @@ function openSortingFolders(directory: EntryDirectory, context: SearchContext): 
       ({ entries }) => entries.length === 0 || (entries.some(namesOwner) && !entries.some(isWork)),
     );
   // The same name means a second attempt in "Late", but it may be someone else in "Tutorial B".
-  const stems = [directory, ...folders].flatMap(({ entries }) => entries.map(({ stem }) => stem));
-  const isUnique = ({ stem }: SubmissionEntry) =>
-    stems.indexOf(stem) === stems.lastIndexOf(stem) || isSortingFolder(stem);
+  const all = [directory, ...folders].flatMap(({ entries }) => entries);
+  const isUnique = (entry: SubmissionEntry) =>
+    isSortingFolder(entry.stem) ||
+    !all.some(
+      (one) => one !== entry && one.stem === entry.stem && findOwner(one) === findOwner(entry),
+    );
   const opened = folders.filter(
     (one) => !classifyFolder(basename(one.dir)) || one.entries.every(isUnique),
   );

@@ -54,6 +54,12 @@ export function applyStatement(
   const isOneOwner = match.method === 'group' ? common.length > 0 : common.length === 1;
   if (match.canBeConfirmed && statement.match?.isCertain && isOneOwner)
     return { learners: common, isCertain: true, method: match.method, reason };
+  // Several sections can have a team of this name, but only one has all the signers.
+  const team = match.learners.filter((one) =>
+    signers.every((signer) => areRosterTeammates(signer, one)),
+  );
+  if (match.canBeConfirmed && match.method === 'group' && signers.length > 1 && team.length > 0)
+    return { learners: team, isCertain: true, method: 'group', reason };
   if (agrees([...match.learners, ...entry.partners], statement)) return match;
   return uncertainMatch(match, [...match.learners, ...stated], statement.reason);
 }

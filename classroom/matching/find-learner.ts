@@ -9,6 +9,7 @@ import type { FindLearner, NameClues } from '../intake/find-entries.ts';
 import { createNameSearch } from '../intake/rank-readings.ts';
 import { ClueExtractor } from './clue-extractor.ts';
 import { matchOwner } from './match-owner.ts';
+import { labelSectionTeam } from './section-folders.ts';
 
 /**
  * Creates a function that finds the student a single file or folder belongs to, before all entries
@@ -36,7 +37,12 @@ export function createLearnerFinder(
   };
   const find = (entry: SubmissionEntry, extractor: ClueExtractor) => {
     const [label] = labelEntries([entry], { dir: '', timeZone: null });
-    const match = matchOwner(index, label!.owners[0]!, [entry.name], extractor);
+    const match = matchOwner(
+      index,
+      labelSectionTeam(label!, index).owners[0]!,
+      [entry.name],
+      extractor,
+    );
     return match?.isCertain && (withTeams || match.method !== 'group')
       ? match.learners[0]!.id
       : undefined;

@@ -71,10 +71,13 @@ export function resolveLearnerOrTeam<T>(
   if (members.length === 0 || (students.length > 0 && !wholeTeam))
     return { learner: resolveLearner(learners, namesOf, query), isTeam: wholeTeam };
   const candidates = [...new Set([...members, ...students])].map(namesOf);
-  if (new Set(candidates.map(({ group }) => group)).size > 1)
+  const teams = new Set(candidates.map(({ group }) => `"${group}"`));
+  if (teams.size > 1)
     throw new ClassInputError(
       `"${query}" could mean more than one team.`,
-      `Add --team, and use a member's full name: ${formatNameList(candidates.map(formatLearnerName))}.`,
+      students.length === 0
+        ? `Use its full name: ${[...teams].join(' or ')}.`
+        : `Add --team, and use a member's full name: ${formatNameList(candidates.map(formatLearnerName))}.`,
     );
   return { learner: members[0]!, isTeam: true };
 }

@@ -1,6 +1,7 @@
 import type { Exercise } from '../../exercises/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import { RosterIndex } from '../assignment/roster-index.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { AnsweredEntries } from '../discovery/answered-entries.ts';
 import { areSections } from '../discovery/ask-about-groups.ts';
@@ -34,6 +35,7 @@ import { searchCodePages } from '../intake/search-code-pages.ts';
 import { groupSubmissions, type Submission } from '../intake/submission.ts';
 import { createNameClues, listRosterNames } from '../matching/find-learner.ts';
 import { type MatchedLearner, matchLearners } from '../matching/match-learners.ts';
+import { labelSectionTeam } from '../matching/section-folders.ts';
 import { applyAnswers } from '../unparsed/apply-answers.ts';
 import { findPartners } from '../unparsed/partners.ts';
 
@@ -203,6 +205,7 @@ async function labelAllEntries(
   const { findLearner } = clues;
   const exercises = new Set(catalog.map(({ file }) => normalizeFileName(file)));
   const logins = new Set(roster?.map(({ id }) => id).filter((id) => /\p{L}/u.test(id)));
+  const index = new RosterIndex(roster ?? [], { withTeams: true });
   const labels: EntryLabel[] = [];
   const skipped: string[] = [];
   const ignored: string[] = [];
@@ -233,7 +236,10 @@ async function labelAllEntries(
       answers,
     });
     for (const label of labelSharedWork(directoryLabels, directory, rootDir, clues))
-      labels.push({ ...label, row: rows.get(label.entry.name.normalize()) });
+      labels.push({
+        ...labelSectionTeam(label, index),
+        row: rows.get(label.entry.name.normalize()),
+      });
     skipped.push(...directory.skipped, ...rest.map(({ name }) => name));
   }
   return { labels, skipped, ignored };

@@ -14,7 +14,7 @@ import {
 import { hasOnlyUnrelatedFiles } from '../discovery/find-exercise-files.ts';
 import { formatLearner, getAttemptKey } from '../discovery/format-learner.ts';
 import { listNotes } from '../discovery/list-notes.ts';
-import type { Question } from '../store/questions.ts';
+import { postponeAuthors, type Question } from '../store/questions.ts';
 import { listUnused } from '../unparsed/list-unused.ts';
 import { listQuestions } from './list-questions.ts';
 
@@ -58,7 +58,7 @@ export function listFindings(discovered: ClassSubmissions, assignment: Assignmen
   const unknownLearners = learners.filter(({ inRoster }) => hasRoster && !inRoster);
   const rosterLearners = learners.filter(({ inRoster }) => inRoster);
   const ownedAttempts = groupByAttempt(learners);
-  const questions = listQuestions(discovered, assignment);
+  const questions = postponeAuthors(listQuestions(discovered, assignment));
   const withoutWork = rosterLearners.filter(
     ({ attempts, possibleMatches, person }) =>
       attempts.length === 0 && possibleMatches.length === 0 && !person.excused,

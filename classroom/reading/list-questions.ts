@@ -6,6 +6,7 @@ import { formatNameList } from '../common/format-name-list.ts';
 import { askAboutGroups } from '../discovery/ask-about-groups.ts';
 import { askAboutOwners } from '../discovery/ask-about-owners.ts';
 import { askAboutPermissions } from '../discovery/ask-about-permissions.ts';
+import { askAboutSections, askAboutUnknownTeams } from '../discovery/ask-about-teams.ts';
 import { askAboutMissingUpload, askAboutTimes } from '../discovery/ask-about-times.ts';
 import type {
   ClassSubmissions,
@@ -32,11 +33,13 @@ import { askAboutValues } from '../unparsed/ask-about-values.ts';
  */
 export function listQuestions(discovered: ClassSubmissions, assignment: Assignment): Question[] {
   const exercises = assignment.exercises.map(({ exercise }) => exercise.id);
-  const groupQuestions = askAboutGroups(discovered, exercises);
-  // Skip the students in the groups question, because its answer determines which attempts they
+  const groupQuestions = [askAboutGroups, askAboutSections, askAboutUnknownTeams].flatMap((ask) =>
+    ask(discovered, exercises),
+  );
+  // Skip the students in these questions, because the answers determine which attempts they
   // have.
   const others = discovered.learners.filter(
-    ({ person }) => !groupQuestions[0]?.learners.includes(person.id),
+    ({ person }) => !groupQuestions.some(({ learners }) => learners.includes(person.id)),
   );
   return [
     ...askAboutPermissions(discovered, assignment),

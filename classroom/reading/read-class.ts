@@ -5,11 +5,12 @@ import type { Owner } from '../assignment/identity.ts';
 import { isDifferentAssignment } from '../assignment/is-different-assignment.ts';
 import { RosterTeams } from '../authors/roster-teams.ts';
 import { settleExtensions } from '../authors/settle-changes.ts';
-import type {
-  ClassSubmissions,
-  GroupMeaning,
-  KnownUploads,
-  LearnerSubmissions,
+import {
+  type ClassSubmissions,
+  type GroupMeaning,
+  hasAttempts,
+  type KnownUploads,
+  type LearnerSubmissions,
 } from '../discovery/class-submissions.ts';
 import { type AuthorHistory, noAuthorHistory } from '../discovery/download-authors.ts';
 import type { DownloadRelation } from '../discovery/earlier-uploads.ts';
@@ -115,12 +116,32 @@ export async function readClass(
     ...question,
     learners: question.learners.map((id) => change.getCurrentId(id)),
   }));
+  const isSameWeek = stored && options.relation !== 'replacement';
+  const gradedTeams = isSameWeek ? listGradedTeams(stored, submitted, change) : undefined;
   const findings = change.addFindings(
-    listFindings(applyManualExtensions({ ...submitted, asked }, extensions), assignment),
+    listFindings(
+      applyManualExtensions({ ...submitted, asked, gradedTeams }, extensions),
+      assignment,
+    ),
     assignment.exercises.map(({ exercise }) => exercise.id),
     listOwnersOfUnusedWork(history, submitted),
   );
   return { submitted, findings, change, history };
+}
+
+/** Leaves out the students whose team was in question, or who had no work until now. */
+function listGradedTeams(
+  { learners, questions }: StoredClass,
+  submitted: ClassSubmissions,
+  change: RosterChange,
+): Map<string, string> {
+  const doubted = new Set(questions.flatMap((one) => (one.about === 'groups' ? one.learners : [])));
+  const withWork = new Set(submitted.learners.filter(hasAttempts).map(({ person }) => person.id));
+  const graded = learners.filter(
+    ({ id, entry }) =>
+      !doubted.has(id) && (entry !== null || !withWork.has(change.getCurrentId(id))),
+  );
+  return new Map(graded.map(({ id, group }) => [change.getCurrentId(id), group]));
 }
 
 /** Gives the authors on record this run's student ids. */
@@ -139,8 +160,11 @@ function followAuthors(
   const before = describeTeamSettings(isConfirmed ? { ...stored, groups: 'teams' } : stored);
   const hasNewMeaning = before !== describeTeamSettings(options);
   const uploads = stored.authors.map((upload) => {
+    // What a team was granted by its name has no sender to follow if that team is split.
+    const canFollow = upload.key !== '' || upload.senders.length > 0;
     const startsOver =
-      isAnotherWeek || (hasNewMeaning && upload.decidedBy === 'evidence' && !upload.isDisputed);
+      isAnotherWeek ||
+      (hasNewMeaning && canFollow && upload.decidedBy === 'evidence' && !upload.isDisputed);
     return mapStudents(startsOver ? { ...upload, decidedBy: null } : upload, getId);
   });
   return {
@@ -158,7 +182,10 @@ function describeTeamSettings({
   answers,
 }: Pick<ReadClassOptions, 'groups' | 'answers'>): string {
   const given = (answers?.list() ?? []).filter(
-    ([subject, answer]) => subject === teamFolderSubject || /^(?:team|partner)\b/.test(answer),
+    ([subject, answer]) =>
+      subject === teamFolderSubject ||
+      /^team of /i.test(subject) ||
+      /^(?:team|partner|per-section)\b/.test(answer),
   );
   return JSON.stringify([groups, given.sort()]);
 }

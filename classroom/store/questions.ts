@@ -70,6 +70,19 @@ export function toStoredQuestions(
   }));
 }
 
+/**
+ * Omits a question about authors while its students' teams are in question, because that answer may
+ * settle it. Their grades are held either way.
+ */
+export function postponeAuthors(questions: readonly Question[]): Question[] {
+  const open = questions.filter(({ about, subject }) => about === 'groups' && subject);
+  const waiting = new Set(open.flatMap(({ learners }) => learners));
+  return questions.filter(
+    ({ about, learners }) =>
+      about !== 'authors' || waiting.size === 0 || !learners.every((id) => waiting.has(id)),
+  );
+}
+
 /** Returns a key that stays the same for as long as a question does, however it's worded. */
 export function getQuestionKey({
   about,
