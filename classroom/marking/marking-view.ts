@@ -39,6 +39,8 @@ export interface CellSummary {
   readonly of: number;
   readonly isDecided: boolean;
   readonly comments: number;
+  /** Equal for students who are graded on the same files. */
+  readonly job: string | null;
   /** Whether the exercise or any of its test groups has manual points. */
   readonly byHand: boolean;
 }
@@ -171,6 +173,7 @@ export async function getClassView(course: OpenedClass): Promise<ClassView> {
         of: cell.of,
         isDecided: isDecided(cell),
         comments: commentCounts.get(cell)!,
+        job: cell.job,
         byHand: cell.override !== null || cell.groups.length > 0,
       })),
     })),

@@ -257,7 +257,8 @@ async function poll(): Promise<void> {
 
 function stepLearner(offset: number): void {
   const { visible } = learnerList;
-  const next = visible[visible.findIndex(({ id }) => id === learner) + offset];
+  const next =
+    visible[visible.findIndex((entry) => entry.some(({ id }) => id === learner)) + offset]?.[0];
   if (next) void open(next.id, exerciseSelect.value);
   else
     statusLine.textContent =

@@ -32,6 +32,8 @@ it.skipIf(!browser)('marks a team once, unless the marker clears the checkbox', 
   onTestFinished(() => page.close());
   const waitForText = (text: string) =>
     page.waitFor(`document.body?.innerText.includes(${JSON.stringify(text)})`);
+  const listNames = () =>
+    page.evaluate("[...document.querySelectorAll('nav .name')].map((one) => one.textContent)");
   const setPoints = async (points: string) => {
     await page.press('g');
     await page.type(points);
@@ -39,16 +41,24 @@ it.skipIf(!browser)('marks a team once, unless the marker clears the checkbox', 
   };
 
   await waitForText('With ben.');
+  await waitForText('0 of 2 marked');
+  expect(await listNames()).toEqual(['Quorum', 'ada', 'ben', 'Paxos']);
   await setPoints('7');
   await waitForText('Saved for ada and ben.');
   await page.press('m');
-  await waitForText('cy, 3 of 4');
+  await waitForText('cy, 2 of 2');
   await page.evaluate("document.querySelector('.team').click()");
   await setPoints('4');
   await waitForText('Saved for cy. To change it for di too');
   const { rows } = await course.gradebook();
   expect(rows.map(({ total }) => total)).toEqual([7, 7, 4, 0]);
   expect(rows.map(({ marked }) => marked)).toEqual([true, true, undefined, undefined]);
+
+  await waitForText('varies');
+  await page.evaluate("document.querySelector('nav ul ul li:last-child button').click()");
+  await waitForText('di, 2 of 2');
+  await page.press('p');
+  await waitForText('ada, 1 of 2');
 
   // This is the narrowest that the panel gets. A word that's broken has two rectangles.
   const brokenWords = await page.evaluate(`
