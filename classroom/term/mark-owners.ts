@@ -6,14 +6,22 @@ import { findRows, noStudentsError } from '../export/lms-table/find-rows.ts';
 import { fitsLearner, listMatchingLearners, suggestLearners } from '../matching/resolve-learner.ts';
 import type { KnownNames } from '../store/known-names.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
-import { getColumnKind, identityKinds } from '../tables/column-kinds.ts';
+import { findColumn, getColumnKind, identityKinds } from '../tables/column-kinds.ts';
 import type { Table } from '../tables/table.ts';
 import { withUniqueIds } from './export-term.ts';
+import { findTeamOwner } from './mark-teams.ts';
 import type { Term } from './term.ts';
 
-/** A row's student, or why it has none. `shortName` is set if it only has part of their name. */
+/**
+ * A row's student, or why it has none. `shortName` is set if it only has part of their name. A team's
+ * row has all its `members`, of whom `learner` is the first.
+ */
 export type MarkOwner =
-  | { readonly learner: StoredLearner; readonly shortName?: string }
+  | {
+      readonly learner: StoredLearner;
+      readonly shortName?: string;
+      readonly members?: readonly StoredLearner[];
+    }
   | { readonly learner?: undefined; readonly shortName?: undefined; readonly problem: string };
 
 type Student = StoredLearner & KnownNames & { readonly learner: StoredLearner };
@@ -31,7 +39,16 @@ export function findMarkOwners(
   const students = rows.map((row, index): Student => {
     return { ...row.learner, ...row.names, learner: term.rows[index]!.learner };
   });
-  const found = findRows(students, table, markColumn);
+  // A team's number may equal a student's id.
+  const teamColumn = findColumn(table.header, 'group');
+  const withoutTeams = {
+    ...table,
+    rows: table.rows.map((row) => ({
+      ...row,
+      cells: row.cells.map((cell, column) => (column === teamColumn ? '' : cell)),
+    })),
+  };
+  const found = findRows(students, withoutTeams, markColumn);
   const candidates = new Map<number, Student[]>();
   for (const student of students) {
     for (const row of found.rows.get(student.id) ?? [])
@@ -39,8 +56,8 @@ export function findMarkOwners(
   }
   const labeled = listLabeledColumns(table);
   const columns = [...new Set(found.rows.size > 0 ? found.columns : labeled)];
-  if (columns.length === 0) columns.push(...findNameColumn(students, table));
-  if (columns.length === 0) throw noStudentsError(students, table);
+  if (columns.length === 0) columns.push(...findNameColumn(students, withoutTeams, term));
+  if (columns.length === 0 && teamColumn < 0) throw noStudentsError(students, table);
   const hasIds = columns.some((column) =>
     identityKinds.includes(getColumnKind(table.header[column]!)!),
   );
@@ -48,19 +65,30 @@ export function findMarkOwners(
     const known = candidates.get(index) ?? [];
     const read = (some: number[]) => some.flatMap((column) => cells[column] || []).join(', ');
     const text = read(columns) || read(labeled);
+    const team = cells[teamColumn];
+    if (!text && team) return resolveTeam(team, students, term);
     // Among names, "Wei" is a first name, even if one of two Weis has the address wei@.
     if (!hasIds && /^\p{L}+$/u.test(text)) return resolveOwner(text, [], students, term);
     if (known.length === 1 && !found.ambiguous.has(index)) return known[0]!;
     return resolveOwner(text, known, students, term);
   });
-  return { columns, owners };
+  return { columns: columns.length > 0 ? columns : [teamColumn], owners };
+}
+
+/** A student who works alone may be listed among the teams, but a number is always a team's. */
+function resolveTeam(text: string, students: readonly Student[], term: Term): MarkOwner {
+  const team = findTeamOwner(term, text);
+  if (!team && /\p{L}/u.test(text)) return resolveOwner(text, [], students, term);
+  return (
+    team ?? { problem: 'no team in these weeks has this name. Correct it, or remove the row.' }
+  );
 }
 
 function resolveOwner(
   text: string,
   known: readonly Student[],
   students: readonly Student[],
-  { questions }: Term,
+  term: Term,
 ): MarkOwner {
   // In a term, one student's id can be another's from an earlier week, so neither takes priority.
   const matches =
@@ -73,11 +101,13 @@ function resolveOwner(
   }
   const possible = (matches.length > 0 ? matches : known).map(formatLearnerName);
   if (possible.length === 0)
-    return {
-      problem: `no student in these weeks matches the row. ${suggestLearners(students, text)}Correct the id or name, or remove the row.`,
-    };
+    return (
+      findTeamOwner(term, text) ?? {
+        problem: `no student or team in these weeks matches the row. ${suggestLearners(students, text)}Correct the id or name, or remove the row.`,
+      }
+    );
   const fix =
-    questions.length > 0
+    term.questions.length > 0
       ? 'Run the command without this table, and answer its questions first.'
       : "Give it one student's id, and a name that agrees.";
   return {
@@ -93,9 +123,21 @@ function listLabeledColumns({ header }: Table): number[] {
 }
 
 /** Without a known header, only one column may have names. A second could be the examiner's. */
-function findNameColumn(students: readonly Student[], { header, rows }: Table): number[] {
-  const isName = (cell: string) => /\p{L}/u.test(cell) && match(students, cell).length > 0;
-  const columns = [...header.keys()].filter((one) => rows.some(({ cells }) => isName(cells[one]!)));
+function findNameColumn(
+  students: readonly Student[],
+  { header, rows }: Table,
+  term: Term,
+): number[] {
+  const listColumns = (isName: (cell: string) => unknown): number[] =>
+    [...header.keys()].filter((one) =>
+      rows.some(({ cells }) => /\p{L}/u.test(cells[one]!) && isName(cells[one]!)),
+    );
+  const ofStudents = listColumns((cell) => match(students, cell).length > 0);
+  const hasTeamColumn = findColumn(header, 'group') >= 0;
+  const columns =
+    ofStudents.length > 0 || hasTeamColumn
+      ? ofStudents
+      : listColumns((cell) => findTeamOwner(term, cell));
   return columns.length === 1 ? columns : [];
 }
 

@@ -20,24 +20,35 @@ const path = join(dir, 'oral.csv');
 
 // Everyone scores 100% and then 60%. The last student leaves after week 1.
 const names = ['Ada Abel', 'Ben Berg', 'Wei Li', 'Wei Li', 'Min Kim'];
-const weeks = [100, 60].map((percent, index) => ({
-  ...{ folder: `week-${index}`, title: `Week ${index}`, weight: 1, namesOf: createNameLookup([]) },
-  grades: createFakeGradebook(
-    names.slice(0, 5 - index).map((name, n) => ({ id: `10${n + 1}`, name, percent })),
-  ),
-}));
+const createWeeks = (teams: NonNullable<Options['teams']>) =>
+  [100, 60].map((percent, index) => ({
+    ...{
+      folder: `week-${index}`,
+      title: `Week ${index}`,
+      weight: 1,
+      namesOf: createNameLookup([]),
+    },
+    grades: createFakeGradebook(
+      names
+        .slice(0, 5 - index)
+        .map((name, n) => ({ id: `10${n + 1}`, name, percent, group: teams[index]?.[n] ?? '' })),
+    ),
+  }));
 
 interface Options extends Partial<TermRules> {
   readonly columns?: readonly string[];
   readonly weight?: number;
+  /** Each week's team for each student. */
+  readonly teams?: readonly (readonly string[])[];
 }
 
 async function termWith(
   content: string | Uint8Array,
-  { columns = [''], weight, ...rest }: Options = {},
+  { columns = [''], weight, teams = [], ...rest }: Options = {},
 ): Promise<Term> {
   writeFileSync(path, content);
   const rules = { title: 'Term', drop: 0, absent: 'skip', ...rest } as const;
+  const weeks = createWeeks(teams);
   const links = linkLearners(weeks);
   const sources = columns.map((column) => path + column);
   const weights = weight === undefined ? [] : [{ folder: sources[0]!, weight }];
@@ -191,5 +202,44 @@ describe('marks in the term', () => {
       ['0% in oral.csv.', 'Below 55% for the term, because of oral.csv.'],
     ]);
     expect(renderTermPage({ term, atRisk, linkTo: () => '' })).toContain('<small>no mark</small>');
+  });
+});
+
+describe("a team's mark", () => {
+  const all = ({ rows }: Term) => rows.slice(0, 4).map(({ marks }) => marks[0]!.percent);
+  const colors = ['Red', 'Red', 'Blue', 'Blue', 'Blue'];
+
+  it.each([
+    ['a column of teams', 'Team,Oral (4)\nRed,3\nteam blue,0'],
+    ['a column of students', 'Student,Oral (4)\nRed,3\nBlue,0'],
+    ['any other column', 'Who,Oral (4)\nRed,3\nBlue,0'],
+  ])('reaches its members from %s', async (_, content) => {
+    expect(all(await termWith(content, { teams: [colors, colors] }))).toEqual([75, 75, 0, 0]);
+  });
+
+  it("isn't taken for the mark of a student whose id is the team's number", async () => {
+    const teams = [['103', '103', '101', '101']];
+    expect(all(await termWith('Team,Oral (4)\n103,3\n101,0', { teams }))).toEqual([75, 75, 0, 0]);
+    await expect(termWith('Team,Oral (4)\n102,3', { teams })).rejects.toThrow('no team in these');
+  });
+
+  it("yields to a member's own row", async () => {
+    const content = 'Team,Student,Oral (4)\nRed,Ben Berg,1\nRed,,3';
+    expect(all(await termWith(content, { teams: [colors] }))).toEqual([75, 25, null, null]);
+  });
+
+  it('needs a week if the members have changed', async () => {
+    const teams = [colors, ['Red', 'Blue', 'Red', 'Blue']];
+    await expect(termWith('Team,Oral (4)\nRed,3', { teams })).rejects.toThrow(
+      'Write "Red in week-0" (Ada Abel, Ben Berg) or "Red in week-1" (Ada Abel, Wei Li).',
+    );
+    const term = await termWith('Team,Oral (4)\nRed in week-1,3', { teams });
+    expect(all(term)).toEqual([75, null, 75, null]);
+  });
+
+  it('needs a section if several have that team', async () => {
+    const teams = [['Mon / 1', 'Mon / 1', 'Tue / 1', 'Tue / 1']];
+    await expect(termWith('Team,Oral (4)\n1,3', { teams })).rejects.toThrow('"Tue / 1 in week-0"');
+    expect(all(await termWith('Team,Oral (4)\nTue 1,3', { teams }))).toEqual([null, null, 75, 75]);
   });
 });

@@ -69,6 +69,7 @@ async function readMarks(source: string, term: Term) {
     ({ line, cells }) => line < firstLine || /possible|out of/i.test(findScaleLabel(cells) ?? ''),
   );
   const marks = new Map<StoredLearner, Mark>();
+  const teamMarks = new Map<StoredLearner, Mark>();
   const shortNames: string[] = [];
   const problems = table.rows.flatMap((row, index) => {
     const who = columns.map((one) => row.cells[one]!).filter(Boolean);
@@ -81,16 +82,18 @@ async function readMarks(source: string, term: Term) {
     if (mark === noMark) return [];
     const owner = owners[index]!;
     if (!owner.learner) return report(owner.problem);
-    const { learner, shortName } = owner;
+    const { learner, shortName, members } = owner;
     if (shortName && isLabelRow(row, columns))
       return report(
         `this could be a statistic or ${formatLearnerName(learner)}. Write the student's full name, or remove the row.`,
       );
     if (shortName) shortNames.push(`"${shortName}" is ${formatLearnerName(learner)}`);
     if (typeof mark === 'string') return report(`"${text}" ${mark}`);
-    if ((marks.get(learner) ?? mark).percent !== mark.percent)
+    const given = members ? teamMarks : marks;
+    const recipients = members ?? [learner];
+    if (recipients.some((one) => (given.get(one) ?? mark).percent !== mark.percent))
       return report('an earlier row has a different mark for them. Keep the one that counts.');
-    marks.set(learner, mark);
+    for (const one of recipients) given.set(one, mark);
     return [];
   });
   if (problems.length > 0)
@@ -104,7 +107,9 @@ async function readMarks(source: string, term: Term) {
       table,
     );
   const labels = skipped.flatMap(({ cells }) => cells.find(Boolean) ?? []);
-  return { column: table.header[column]!, marks, skipped: labels, shortNames };
+  // A student's own mark outranks their team's.
+  const allMarks = new Map([...teamMarks, ...marks]);
+  return { column: table.header[column]!, marks: allMarks, skipped: labels, shortNames };
 }
 
 /** Among first names, "Max" and "Min" may be students, unless those have rows of their own. */

@@ -40,8 +40,8 @@ export function createFakeTableFile(
   return { bytes, path: 'g.csv', getNames: createNameLookup(names), ...options };
 }
 
-function toStoredLearner({ id, name, excused }: FakeLearner): StoredLearner {
-  return createFakeLearner(id, { name: name ?? id, ...(excused && { excused }) });
+function toStoredLearner({ id, name, group = '', excused }: FakeLearner): StoredLearner {
+  return createFakeLearner(id, { name: name ?? id, group, ...(excused && { excused }) });
 }
 
 function toJobSummary({ id, percent }: FakeLearner): JobSummary {
