@@ -10,6 +10,7 @@ import {
   exercise,
   formatNames,
   formatSeating,
+  formatTeam,
   hourMs,
   isStudent,
   type Seating,
@@ -63,10 +64,10 @@ export class Desk {
   writeRoster(seating: Seating): string {
     const rows = [...seating].map(([{ id, name }, team]) => {
       const email = `${name.toLowerCase().replace(' ', '.')}@uni.example`;
-      return `${id},${name},${email},${team?.name ?? ''}\n`;
+      return `${id},${name},${email},${team?.section ?? ''},${team?.name ?? ''}\n`;
     });
     this.log.push(`The roster says: ${formatSeating(seating)}`);
-    return this.#write('roster.csv', `id,name,email,team\n${rows.join('')}`);
+    return this.#write('roster.csv', `id,name,email,section,team\n${rows.join('')}`);
   }
 
   writeAssignment({ number, dueMs, rules }: Week): string {
@@ -113,12 +114,12 @@ export class Desk {
 /** Names an upload's entry as the week's platform does. */
 export function getEntryName(week: Week, source: Student | Team): string {
   const { delivery, attempts } = week.rules;
+  const label = isStudent(source) ? source.name : formatTeam(source);
   const all = [...week.received, ...week.waiting];
   const copies = all.filter((one) => one.source === source).length;
-  if (delivery === 'Moodle download')
-    return `${source.name}_${source.account}_assignsubmission_file`;
+  if (delivery === 'Moodle download') return `${label}_${source.account}_assignsubmission_file`;
   if (delivery === 'Canvas download') {
-    const words = source.name.toLowerCase().split(' ');
+    const words = label.toLowerCase().split(' ');
     const name = (isStudent(source) ? words.reverse() : words).join('');
     const serial = Math.round((week.nowMs - week.dueMs) / hourMs) + 600_000;
     const late = week.nowMs + writingMs > week.dueMs ? 'LATE_' : '';
@@ -126,7 +127,7 @@ export function getEntryName(week: Week, source: Student | Team): string {
   }
   // Overwriting a file in a plain folder deletes an attempt, which matters if the best one counts.
   const keepsCopies = delivery === 'folder' && attempts === 'best' && copies > 0;
-  return keepsCopies ? `${source.name} (${copies + 1}).zip` : `${source.name}.zip`;
+  return keepsCopies ? `${label} (${copies + 1}).zip` : `${label}.zip`;
 }
 
 /** Leaves out the uploads that a later one has replaced. Canvas gives that one another name. */

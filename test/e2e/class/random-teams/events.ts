@@ -101,7 +101,7 @@ export const events = {
   },
   'a team is renamed': async (teacher) => {
     const { week, pick, exemption } = teacher;
-    if (week.teams.length === 0) return false;
+    if (week.teams.length === 0 || week.teams[0]!.section) return false;
     await catchUp(teacher);
     const isFree = (name: string) => !teacher.desk.log.some((line) => line.includes(`=${name}`));
     const name = spareTeamNames.find(isFree);
@@ -306,7 +306,9 @@ function listMarkable(teacher: Teacher): Target[] {
 export function listTeams(teacher: Teacher): Target[] {
   const { week, exemption } = teacher;
   if (week.rules.isIndividual) return [];
-  return [...week.teams, ...week.students].flatMap((named) => {
+  // A repeated number doesn't name a team, so the teacher names a member.
+  const teams = week.teams.filter(({ section }) => !section);
+  return [...teams, ...week.students].flatMap((named) => {
     const owners = listSeated(week.seating, named);
     const isTeam = owners.length > 1 && listSeated(exemption.roster, named).length > 1;
     return isTeam ? { named, item: { owners, source: named, listed: [] } } : [];

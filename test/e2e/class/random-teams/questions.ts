@@ -48,13 +48,19 @@ const reasons: Readonly<Record<string, RegExp>> = {
 
 /** Answers one kind of question in an output, and returns the arguments for the next grading. */
 export async function answerQuestions(teacher: Teacher, text: string): Promise<string[]> {
-  for (const answer of [answerGroups, answerOwners, answerAuthors]) {
+  for (const answer of [answerSections, answerGroups, answerOwners, answerAuthors]) {
     const args = answer(teacher, text);
     if (args.length > 0) return args;
   }
   if (!(await chooseAttempt(teacher, text)) && !(await chooseValue(teacher, text)))
     expect.fail("The command asks nothing that the teacher can answer, but doesn't exit with 0.");
   return [];
+}
+
+function answerSections({ tally }: Teacher, text: string): string[] {
+  if (!text.includes("--answer 'teams=per-section'")) return [];
+  tally.count('the answer teams=per-section');
+  return ['--answer', 'teams=per-section'];
 }
 
 function answerGroups({ week, tally }: Teacher, text: string): string[] {

@@ -39,8 +39,8 @@ const weightedEvents: EventName[] = [
   "a team's points",
 ];
 
-/** Eight students in three teams. */
-function createSeating(): Seating {
+/** Eight students in three teams, which may all be the first of their sections. */
+function createSeating(hasSections: boolean): Seating {
   const names = [
     'Ada Abel',
     'Ben Brandt',
@@ -51,10 +51,10 @@ function createSeating(): Seating {
     'Gita Gupta',
     'Hugo Horn',
   ];
-  const teams: Team[] = ['Otters', 'Pandas', 'Tigers'].map((name, index) => ({
-    name,
-    account: 901 + index,
-  }));
+  const labels = hasSections
+    ? ['Monday', 'Tuesday', 'Friday'].map((section) => ({ name: 'Team 1', section }))
+    : ['Otters', 'Pandas', 'Tigers'].map((name) => ({ name }));
+  const teams: Team[] = labels.map((label, index) => ({ ...label, account: 901 + index }));
   return new Map(
     names.map((name, index) => [
       { name, account: 4401 + index, id: String(6_100_231 + 113 * index) },
@@ -70,7 +70,7 @@ const firstRosters = {
   'a roster with a typo': ({ seating, students, teams }, pick) => {
     const student = pick(students);
     const name = `${seating.get(student)?.name.slice(0, -1) ?? 'Lion'}z`;
-    const misspelled = { name, account: 900 };
+    const misspelled = { ...seating.get(student), name, account: 900 };
     return new Map([...seating, [student, pick([...teams, misspelled, undefined])]]);
   },
 } satisfies Record<string, (week: Week, pick: Picker) => Seating>;
@@ -134,7 +134,7 @@ async function playSeed(seed: number, tally: Tally): Promise<void> {
   const pick: Picker = (items) => items[random.intn(items.length)]!;
   const desk = new Desk(createTempDir());
   const deck = [...weightedEvents];
-  let seating = createSeating();
+  let seating = createSeating(seed % 4 === 0);
   try {
     for (let number = 1; number <= weeksPerSeed; number++) {
       const rules = {
@@ -173,6 +173,7 @@ const situations = [
   'held grades',
   'the answer --groups teams',
   'the answer --groups sections',
+  'the answer teams=per-section',
   'the answer roster=current',
   'the answer roster=saved',
   'an offered answer',

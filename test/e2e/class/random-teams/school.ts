@@ -17,6 +17,8 @@ export interface Student {
 export interface Team {
   readonly account: number;
   name: string;
+  /** Set in a school whose sections each number their own teams. */
+  readonly section?: string | undefined;
 }
 
 /** Who sits in which team, or who does according to a roster. */
@@ -173,6 +175,13 @@ export function formatNames(students: readonly Student[]): string {
   return students.map(({ name }) => name).join(', ');
 }
 
+/** A team's name alone may be another section's too. */
+export function formatTeam({ name, section }: Team): string {
+  return section ? `${section} ${name}` : name;
+}
+
 export function formatSeating(seating: Seating): string {
-  return [...seating].map(([{ name }, team]) => `${name[0]}=${team?.name ?? '-'}`).join(' ');
+  return [...seating]
+    .map(([{ name }, team]) => `${name[0]}=${team ? formatTeam(team) : '-'}`)
+    .join(' ');
 }
