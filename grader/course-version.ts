@@ -11,4 +11,4 @@ export const courseVersion: string = (
  * Increase this when a change to the grader can give the same file and suite another verdict, so
  * that saved verdicts aren't reused. A clone's version stays the same between releases.
  */
-export const graderRevision = 5;
+export const graderRevision = 6;

@@ -17,6 +17,7 @@ export { listFrames } from './engine/submission/stack-frames.ts';
 export { Submission } from './engine/submission/submission.ts';
 export { SubmissionProblem } from './engine/submission/submission-problem.ts';
 export { stripTypes } from './engine/submission/type-stripper.ts';
+export { checkGroups } from './engine/suite/check-groups.ts';
 export { describeLoadError } from './engine/suite/describe-load-error.ts';
 export { loadSuiteCode } from './engine/suite/suite-code.ts';
 export { createWorkMeter } from './engine/time/work-meter.ts';

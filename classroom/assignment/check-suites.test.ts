@@ -15,6 +15,6 @@ it('reports what a custom suite threw while loading', async () => {
   const exercise = { ...catalog[0]!, answerKey };
   const assignment = { exercises: [{ exercise }] } as unknown as Assignment;
   await expect(checkSuites(assignment, catalog)).rejects.toThrow(
-    `Your custom suite for ${exercise.id} failed to load: no fixtures`,
+    `Your custom suite for ${exercise.id} failed to load: no fixtures (suite.test.ts, line 1)`,
   );
 });

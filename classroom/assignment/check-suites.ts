@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { type Exercise, secretFiles } from '../../exercises/index.ts';
-import { describeLoadError, loadSuiteCode } from '../../grader/hosting.ts';
+import { checkGroups, describeLoadError, loadSuiteCode } from '../../grader/hosting.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import type { Assignment } from './assignment.ts';
 
@@ -11,7 +11,7 @@ export async function checkSuites(
 ): Promise<void> {
   for (const { exercise } of exercises) {
     try {
-      await loadSuiteCode(exercise.id, exercise.answerKey);
+      checkGroups(exercise, await loadSuiteCode(exercise.id, exercise.answerKey));
     } catch (error) {
       const builtInKey = catalog.find(({ id }) => id === exercise.id)?.answerKey;
       // A built-in suite that fails to load is our bug, not the teacher's.

@@ -23,6 +23,9 @@ export function getNextJobState(triesBefore: number, result: TryResult): NextJob
   if (retryReason === null && 'record' in result)
     return { state: 'done', tries: triesBefore, aside: null, record: result.record };
   const tries = triesBefore + 1;
+  // A mistake in a suite would only repeat.
+  if ('record' in result && result.record.problem?.kind === 'suite')
+    return { state: 'done', tries, aside: retryReason, record: result.record };
   if (tries < maxTries) return { state: 'waiting', tries, aside: null, record: null };
   const record = 'record' in result ? result.record : null;
   return { state: 'done', tries, aside: `${retryReason} (${tries} times)`, record };

@@ -28,7 +28,10 @@ export async function buildBundles(): Promise<void> {
       buildBundle(
         join(exercise.answerKey, secretFiles.suite),
         compiledSuitePath(exercise.id),
-        (source) => compileSuite(source, exercise.id),
+        async (source) => {
+          const { groups: _, sourceMap: __, ...suite } = await compileSuite(source, exercise.id);
+          return suite;
+        },
       ),
       buildSimulation(exercise),
     ]),

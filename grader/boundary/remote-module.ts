@@ -7,17 +7,18 @@ import { createRemoteFunction } from './remote-instance.ts';
  */
 export function createRemoteModule(sender: Sender): object {
   const proxies = new Map<string, object>();
-  return new Proxy(
-    {},
-    {
-      get: (_, name) => {
-        if (typeof name === 'symbol' || name === '__esModule') return name === '__esModule';
-        if (!proxies.has(name)) proxies.set(name, createExportProxy(name, sender));
-        return proxies.get(name);
-      },
-      has: () => true,
+  const handler: ProxyHandler<object> = {
+    get: (_, name) => {
+      if (name === '__esModule') return true;
+      // With a `then`, `await import()` would take the module for a promise.
+      if (typeof name === 'symbol' || name === 'then') return undefined;
+      if (!proxies.has(name)) proxies.set(name, createExportProxy(name, sender));
+      return proxies.get(name);
     },
-  );
+    has: () => true,
+  };
+  // esbuild's `import * as` keeps only a module's own properties and its prototype.
+  return Object.create(new Proxy({}, handler));
 }
 
 function createExportProxy(name: string, sender: Sender): object {

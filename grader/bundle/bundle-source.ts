@@ -1,3 +1,4 @@
+import { dirname, join } from 'node:path';
 import { courseRoot } from '../course-root.ts';
 import { loadEsbuild, translateEsbuildError } from './esbuild.ts';
 import { hashSource } from './hash.ts';
@@ -16,6 +17,8 @@ interface BundleOptions {
   readonly aliases?: Readonly<Record<string, string>>;
   /** Strips whitespace, which saves a third of the size. Use it for code that no one reads. */
   readonly minify?: boolean;
+  /** Also returns a source map, whose paths are relative to the file's directory. */
+  readonly sourceMap?: boolean;
 }
 
 /**
@@ -25,8 +28,8 @@ interface BundleOptions {
 export async function bundleSource(
   source: string,
   external: string[],
-  { aliases = {}, minify = false }: BundleOptions = {},
-): Promise<Bundle> {
+  { aliases = {}, minify = false, sourceMap = false }: BundleOptions = {},
+): Promise<Bundle & { readonly sourceMap?: string }> {
   const { outputFiles, metafile } = await compile(() =>
     loadEsbuild().build({
       entryPoints: [source],
@@ -37,6 +40,11 @@ export async function bundleSource(
       format: 'cjs',
       platform: 'node',
       target: 'node26',
+      // The script can only `require` its externals.
+      supported: { 'dynamic-import': false },
+      outfile: join(dirname(source), 'bundle.js'),
+      sourcemap: sourceMap && 'external',
+      sourcesContent: false,
       legalComments: 'none',
       minifyWhitespace: minify,
       logLevel: 'silent',
@@ -53,10 +61,12 @@ export async function bundleSource(
       tsconfigRaw: '{}',
     }),
   );
-  const [output] = Object.values(metafile.outputs);
+  const output = Object.values(metafile.outputs).find(({ entryPoint }) => entryPoint);
+  const getText = (suffix: string) => outputFiles.find(({ path }) => path.endsWith(suffix))!.text;
   const required = output!.imports.filter((each) => each.external).map(({ path }) => path);
   return {
-    code: outputFiles[0]!.text,
+    code: getText('.js'),
+    ...(sourceMap && { sourceMap: getText('.map') }),
     externals: [...new Set(required)].sort(),
     inputs: Object.fromEntries(
       Object.keys(metafile.inputs).map((path) => [path, hashSource(path)]),

@@ -20,7 +20,9 @@ import { Watchdog } from './time/watchdog.ts';
  */
 export type RunOutcome = FinishedRun | 'cancelled' | 'tainted';
 
-type FinishedRun = { readonly run: RawRun } | { readonly internalError: string };
+type FinishedRun =
+  | { readonly run: RawRun }
+  | { readonly internalError: string; readonly suiteStack?: string | undefined };
 
 export interface RunOptions {
   /** Lets a test take this multiple of its time limit in wall-clock time. */
@@ -111,7 +113,7 @@ export class GradingRun implements ThreadHost {
         this.finish({ run: event.run });
         break;
       case 'error':
-        this.finish({ internalError: event.message });
+        this.finish({ internalError: event.message, suiteStack: event.suiteStack });
         break;
     }
   }

@@ -65,7 +65,9 @@ function anonymizeTitle(group: string, number: number): { id: string; name: stri
   return { id: `${group} > test ${number}`, name: `test ${number}` };
 }
 
-/** An engine error's message can quote the suite. Problems with the learner's own file can't. */
+/** An error in the engine or the suite can quote the suite. Problems with the learner's file can't. */
 function redactProblem({ problem }: ResultRecord): ResultRecord['problem'] {
-  return problem?.kind === 'engine' ? { ...problem, message: 'the grader failed' } : problem;
+  return problem?.kind === 'engine' || problem?.kind === 'suite'
+    ? { ...problem, message: 'the grader failed' }
+    : problem;
 }

@@ -4,6 +4,7 @@ import { escapeControlChars } from '../../text/index.ts';
 import { maxOutputChars } from '../boundary/wire.ts';
 import { courseVersion } from '../course-version.ts';
 import { overflowPattern } from '../engine/submission/stack-frames.ts';
+import { withSuiteLine } from '../engine/suite/locate-in-suite.ts';
 import type { RawProblem, RawRun, RawTest } from '../engine/thread/raw-run.ts';
 import type { Difference, ResultRecord, SourceLocation, TestResult } from './record.ts';
 import { computeGroupPoints } from './rules/group-points.ts';
@@ -18,6 +19,7 @@ export interface GradingInfo {
     readonly hash: string;
     /** The ids of the tests that must each run once for a verdict. */
     readonly tests: readonly string[];
+    readonly sourceMap?: string;
   };
   readonly seed: number;
   readonly strength: ResultRecord['sandbox'];
@@ -27,7 +29,12 @@ export interface GradingInfo {
 /** How a grading ended: the tests ran, the engine failed, or the file couldn't even be read. */
 export type GradingOutcome =
   | { readonly run: RawRun; readonly submission: LocatableSubmission }
-  | { readonly internalError: string; readonly submission: LocatableSubmission }
+  | {
+      readonly internalError: string;
+      /** Only set if the cause is a mistake in the suite. */
+      readonly suiteStack?: string | undefined;
+      readonly submission: LocatableSubmission;
+    }
   | {
       readonly problem: {
         readonly kind: string;
@@ -70,7 +77,11 @@ export function createResultRecord(info: GradingInfo, outcome: GradingOutcome): 
   if ('problem' in outcome)
     return { ...createBaseRecord(info, ''), problem: sanitizeProblem(outcome.problem) };
   const base = createBaseRecord(info, outcome.submission.hash);
-  if ('internalError' in outcome) return toErrorRecord(base, outcome.internalError);
+  if ('internalError' in outcome) {
+    const { internalError: message, suiteStack } = outcome;
+    if (suiteStack === undefined) return toErrorRecord(base, message);
+    return toErrorRecord(base, withSuiteLine(message, suiteStack, info.suite.sourceMap), 'suite');
+  }
   const { run, submission } = outcome;
   const mismatch = findTestListMismatch(run.tests, info.suite.tests);
   if (mismatch) return toErrorRecord(base, mismatch);
@@ -114,11 +125,11 @@ function createBaseRecord(info: GradingInfo, hash: string): ResultRecord {
   };
 }
 
-function toErrorRecord(base: ResultRecord, message: string): ResultRecord {
+function toErrorRecord(base: ResultRecord, message: string, kind = 'engine'): ResultRecord {
   return {
     ...base,
     status: 'error',
-    problem: sanitizeProblem({ kind: 'engine', message, at: null }),
+    problem: sanitizeProblem({ kind, message, at: null }),
   };
 }
 

@@ -6,6 +6,7 @@ import { bundleSource } from '../../bundle/bundle-source.ts';
 import { hashText } from '../../bundle/hash.ts';
 import { isBuiltFrom, isUpToDate } from '../../bundle/up-to-date.ts';
 import { courseRoot } from '../../course-root.ts';
+import { defaultSeed } from '../../verdict/result.ts';
 import type { SuiteCode } from '../thread/protocol.ts';
 import { listTests } from './list-tests.ts';
 
@@ -42,18 +43,13 @@ export async function loadSuiteCode(id: string, answerKey: string): Promise<Suit
  */
 export async function compileSuite(source: string, id: string): Promise<SuiteCode> {
   const external = ['vitest', 'fast-check', 'course/kit', '#suite', '#exercise/*'];
-  const { code: bundled, externals, inputs } = await bundleSource(source, external);
-  const code = normalizeLocation(bundled, dirname(source), id);
-  const tests = await listTests({ code, externals });
+  const bundle = await bundleSource(source, external, { sourceMap: true });
+  const code = normalizeLocation(bundle.code, dirname(source), id);
+  const hash = hashText(code);
   const [, seed] = /^\/\/ @seed (\d+)\s*$/m.exec(readFileSync(source, 'utf8')) ?? [];
-  return {
-    hash: hashText(code),
-    ...(seed && { seed: Number(seed) }),
-    code,
-    tests,
-    externals,
-    inputs,
-  };
+  const suite = { ...bundle, code, hash, ...(seed && { seed: Number(seed) }) };
+  // A title may contain random input, so the list needs the seed that gradings use.
+  return { ...suite, ...(await listTests(suite, suite.seed ?? defaultSeed(hash))) };
 }
 
 /**

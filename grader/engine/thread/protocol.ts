@@ -19,6 +19,21 @@ export interface SuiteCode extends Bundle {
   readonly seed?: number;
   /** The test ids in order. A verdict needs exactly these tests. */
   readonly tests: readonly string[];
+  /** Prebuilt suites have neither this nor `sourceMap`, which only serve to report mistakes. */
+  readonly groups?: SuiteListing['groups'];
+  readonly sourceMap?: string;
+}
+
+/** What a suite defines. */
+export interface SuiteListing {
+  /** The ids of the tests that aren't skipped. */
+  readonly tests: readonly string[];
+  /** The top-level blocks: each one's title, whether it has a test to run, and where it is. */
+  readonly groups: readonly {
+    readonly group: string;
+    readonly runs: boolean;
+    readonly stack: string;
+  }[];
 }
 
 /** Main thread -> suite thread: run one grading. */
@@ -48,15 +63,17 @@ export interface GradeCommand {
 /** Main thread -> suite thread: list a suite's tests without running them. */
 export interface ListCommand {
   readonly list: Pick<SuiteCode, 'code' | 'externals'>;
+  readonly seed: number;
 }
 
 /** Suite thread -> main thread. No response is expected. */
 export type ThreadEvent =
-  | { readonly type: 'listed'; readonly tests: string[] }
+  | { readonly type: 'listed'; readonly listing: SuiteListing }
   | { readonly type: 'sandbox-ready' }
   | { readonly type: 'early'; readonly run: RawRun }
   | { readonly type: 'done'; readonly run: RawRun; readonly sandboxReusable: boolean }
-  | { readonly type: 'error'; readonly message: string };
+  /** `suiteStack` is only set for a mistake in the suite. */
+  | { readonly type: 'error'; readonly message: string; readonly suiteStack?: string };
 
 /** Suite thread -> main thread. The suite thread blocks until the response arrives. */
 export type ThreadRequest =

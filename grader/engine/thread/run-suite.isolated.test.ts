@@ -84,7 +84,6 @@ describe('beforeAll and afterAll hooks', () => {
     expect(statuses).toEqual({
       before: 'passed',
       'group > a': 'failed',
-      'group > b': 'not-run',
       'group > c': 'failed',
       after: 'passed',
     });
@@ -162,7 +161,6 @@ describe('a property', () => {
     ['holds', `it('a', () => { fc.assert(holds); });`],
     ['fails', `it('a', () => { fc.assert(fails); });`],
     ['is async', `it('a', async () => { fc.assert(failsLater); });`],
-    ['precedes a failure', `it('a', () => { fc.assert(holds); fail(); });`],
     ['is in a helper', `it('a', () => { (async () => await fc.assert(holds))(); });`],
     ['is in beforeAll', `beforeAll(() => { fc.assert(fails); }); it('a', pass);`],
     ['is outside a test', `fc.assert(fails); it('a', pass);`],
@@ -170,6 +168,11 @@ describe('a property', () => {
     await expect(run(properties + source)).rejects.toThrow(
       `the suite doesn't await fc.assert() in or before the test "a". Add "await"`,
     );
+  });
+
+  it("isn't a suite error if the test fails before it can await it", async () => {
+    const source = `it('a', async () => { const done = fc.assert(holds); fail(); await done; });`;
+    expect((await run(properties + source)).statuses).toEqual({ a: 'failed' });
   });
 
   it("is a suite error if afterAll doesn't await it", async () => {

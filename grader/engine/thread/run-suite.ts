@@ -5,10 +5,11 @@ import { describeFailure, describeNotRun, describePass } from './describe-test.t
 import { getAbortReason, toLoadProblem } from './raw-problem.ts';
 import type { RawProblem, RawRun, RawTest } from './raw-run.ts';
 import { resetPropertyIndex } from './replay.ts';
-import { takeUnawaited } from './require-await.ts';
-import { runCoroutine } from './runner/coroutine.ts';
+import { findUnawaited, takePendingCalls } from './require-await.ts';
+import { type Coroutine, runCoroutine } from './runner/coroutine.ts';
 import { flattenTests, type Group, skipAllExcept, type Test } from './runner/group.ts';
 import { type Failure, type RunListener, runTests } from './runner/run-tests.ts';
+import { type SuiteError, takeSuiteError } from './suite-error.ts';
 import type { SuiteRunOptions } from './suite-run-options.ts';
 
 /** A group starts no more tests once it has used this many times the time limit for one test. */
@@ -17,20 +18,21 @@ const groupLimitFactor = 5;
 /**
  * Runs a compiled test suite against the learner's code, which `options.session` reaches in a
  * sandbox. It loads the file, collects the tests and runs them in order. It stops early if the file
- * doesn't load, or at the first failure if `bail` is set. Throws if the suite itself is broken.
+ * doesn't load, or at the first failure if `bail` is set. Throws SuiteError if the suite itself
+ * is broken.
  */
 export async function runSuite(options: SuiteRunOptions): Promise<RawRun> {
   const run = new SuiteRun(options);
   run.loadLearnerFile();
-  await runCoroutine(runTests(await run.collect(), run));
-  run.throwIfUnawaited();
+  await runCoroutine(runTests(await run.collect(), run), options.eventLoop?.waitFor);
+  await run.finish();
   return run.snapshot();
 }
 
 class SuiteRun implements RunListener {
   stopped = false;
   private problem: RawProblem | null = null;
-  private unawaitedError: Error | undefined;
+  private suiteError: SuiteError | undefined;
   private output = '';
   private tests: readonly Test[] = [];
   private hasReportedEarly = false;
@@ -58,12 +60,11 @@ class SuiteRun implements RunListener {
     const { session, suite, require, only } = this.options;
     session.mayCall = false;
     // A suite that failed to load earlier in this thread may have left calls behind.
-    takeUnawaited();
+    takePendingCalls();
     try {
       const all = await collectSuite(() => runSuiteCode(suite.code, require));
-      const selected = only === undefined ? all : skipAllExcept(all, only.id);
-      this.tests = flattenTests(selected);
-      return selected;
+      this.tests = flattenTests(all);
+      return only === undefined ? all : skipAllExcept(all, only.id);
     } finally {
       session.mayCall = true;
     }
@@ -92,9 +93,23 @@ class SuiteRun implements RunListener {
     this.options.onTestStart(id);
   }
 
+  *settle({ id }: Test, failure: Failure | null): Coroutine<Failure | null> {
+    const calls = takePendingCalls();
+    const unawaited = findUnawaited(calls, `the test "${id}"`, failure !== null);
+    this.checkSuite(unawaited);
+    const running = calls.flatMap(({ started }) => started ?? []);
+    try {
+      if (running.length > 0) yield Promise.allSettled(running);
+    } catch {
+      // The calls can never finish, so they can't disturb the next test.
+    }
+    const unhandled = yield this.options.eventLoop?.takeUnhandledRejection();
+    this.checkSuite();
+    return failure ?? (unhandled as Failure | undefined) ?? null;
+  }
+
   onTestEnd(test: Test, failure: Failure | null): void {
-    this.stopIfUnawaited(`the test "${test.id}"`);
-    if (this.unawaitedError) return;
+    if (this.suiteError) return;
     const { lost, printed } = this.options.session;
     // Losing the sandbox fails the test, even if the test mistook that for the error it expected.
     const effectiveFailure = lost ? { error: lost } : failure;
@@ -107,16 +122,20 @@ class SuiteRun implements RunListener {
    * ran.
    */
   onGroupFailure(group: Group, failure: Failure): void {
+    this.checkSuite(findUnawaited(takePendingCalls(), 'a hook', true));
     if (this.stopped) return;
-    const tests = flattenTests(group).filter(({ run }) => run);
+    const tests = flattenTests(group);
     const notRun = tests.filter((test) => !this.results.has(test.id));
     this.fail(notRun.length > 0 ? notRun : tests.slice(-1), failure);
   }
 
-  /** Throws if the suite didn't await one of fast-check's functions. Call this after the run. */
-  throwIfUnawaited(): void {
-    this.stopIfUnawaited('a hook');
-    if (this.unawaitedError) throw this.unawaitedError;
+  /** Checks what the last hooks have left behind, and throws if the suite made a mistake. */
+  async finish(): Promise<void> {
+    this.checkSuite(findUnawaited(takePendingCalls(), 'a hook', false));
+    const unhandled = await this.options.eventLoop?.takeUnhandledRejection();
+    this.checkSuite();
+    if (this.suiteError) throw this.suiteError;
+    if (unhandled && !this.stopped) this.fail(this.tests.slice(-1), unhandled);
   }
 
   /** Returns the results so far. */
@@ -151,14 +170,12 @@ class SuiteRun implements RunListener {
     this.options.onEarlyResult?.(this.snapshot());
   }
 
-  /** Doesn't throw, because the runner would report the error as a failed test. */
-  private stopIfUnawaited(place: string): void {
-    const name = takeUnawaited();
-    if (!name) return;
+  /** Stops if the suite made a mistake. Doesn't throw, because that would only fail the test. */
+  private checkSuite(unawaited?: SuiteError): void {
+    const error = takeSuiteError() ?? unawaited;
+    if (!error) return;
     this.stopped = true;
-    this.unawaitedError ??= new Error(
-      `the suite doesn't await ${name}() in or before ${place}. Add "await" before the call and before any helper that makes it, and make the test async.`,
-    );
+    this.suiteError ??= error;
   }
 
   private stopWith(problem: RawProblem | null): void {

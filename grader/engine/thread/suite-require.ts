@@ -5,7 +5,9 @@ import { createSuiteExpect } from './expect/suite-expect.ts';
 import type { SuiteCode } from './protocol.ts';
 import type { Replay } from './replay.ts';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, it } from './runner/define-tests.ts';
+import { createStrictModule } from './runner/unsupported-features.ts';
 import type { TestLog } from './smallest-input.ts';
+import { raiseSuiteError } from './suite-error.ts';
 import { loadSuiteFastCheck } from './suite-fast-check.ts';
 
 let vitest: Record<string, unknown> | undefined;
@@ -14,15 +16,21 @@ let vitest: Record<string, unknown> | undefined;
  * Returns the subset of vitest that suites may use. It's created on first use, because its `expect`
  * replaces the global one, which would break any test that merely imports this module.
  */
-export function getSuiteVitest(): Record<string, unknown> {
+function getSuiteVitest(): Record<string, unknown> {
   const hooks = { beforeAll, beforeEach, afterEach, afterAll };
-  vitest ??= { describe, it, test: it, expect: createSuiteExpect(), ...hooks };
+  vitest ??= createStrictModule('', {
+    describe,
+    it,
+    test: it,
+    expect: createSuiteExpect(),
+    ...hooks,
+  });
   return vitest;
 }
 
 // Copied because a module exposes its exports through getters, and a plain object is faster.
-const plainKit = Object.freeze({ ...kit });
-const plainTools = Object.freeze({ ...suiteTools });
+const plainKit = Object.freeze(createStrictModule('', kit));
+const plainTools = Object.freeze(createStrictModule('', suiteTools));
 
 /**
  * Creates a suite's `require`, which provides vitest's functions, the kit, fast-check seeded for
@@ -45,7 +53,7 @@ export async function createSuiteRequire(
     if (name === 'course/kit') return plainKit;
     if (name === '#suite') return plainTools;
     if (name.startsWith('#exercise/')) return exercise;
-    throw new Error(
+    return raiseSuiteError(
       `a suite may not import ${name}: only vitest, fast-check, course/kit, #suite, #exercise/..., #reference/... and its own files are allowed`,
     );
   };

@@ -2,11 +2,22 @@ import type { Session } from '../../boundary/session.ts';
 import type { Require } from '../../bundle/run-code.ts';
 import type { GradeCommand } from './protocol.ts';
 import type { RawRun, RawTest } from './raw-run.ts';
+import type { Failure } from './runner/run-tests.ts';
+
+/** What a worker can tell about a suite's promises. */
+export interface EventLoop {
+  /** Awaits a promise, and rejects if nothing is left that could settle it. */
+  waitFor(promise: PromiseLike<unknown>): Promise<unknown>;
+  /** Lets pending callbacks run, and returns the first rejection since the last call. */
+  takeUnhandledRejection(): Promise<Failure | null>;
+}
 
 /** Connects a run to the worker that it's in, which enforces the time limit for each test. */
 export interface SuiteHost {
   /** The results from a worker that hung. These tests don't run again. */
   readonly finished?: readonly RawTest[];
+  /** Browsers have none. */
+  readonly eventLoop?: EventLoop;
   /** Called before each test with its id, and with another unique id before loading or hooks. */
   onTestStart(id: string): void;
   onTestResult?(result: RawTest): void;

@@ -48,8 +48,11 @@ function gradeWith(suite: string): string {
   rmSync(join(dir, 'results'), { recursive: true, force: true });
   const grade = ['class', 'grade', 'class', '--out', 'results', '--assignment', 'quiz.json'];
   const args = ['package/bin/start.mjs', ...grade];
-  const { status, stdout } = spawnSync(process.execPath, args, { cwd: dir, encoding: 'utf8' });
-  return `${stdout}\nexit code ${status}`;
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+    cwd: dir,
+    encoding: 'utf8',
+  });
+  return `${stdout}${stderr}\nexit code ${status}`;
 }
 
 it('the installed package grades with a custom suite that uses the fake cluster', () => {
@@ -73,8 +76,8 @@ it('a suite written for fast-check 4 grades nobody, and tells the teacher to add
 
   const output = gradeWith(formatSuite("import fc from 'fast-check';", test));
 
-  expect(output).toContain('passed 0, failed 0, timed out 0, could not be graded 1');
-  expect(output).toMatch(/the suite doesn't await fc\.assert\(\).*Add "await"/);
+  expect(output).toContain('exit code 2');
+  expect(output).toMatch(/the suite doesn't await fc\.assert\(\).*Add\s+"await"/s);
 });
 
 it("a property that fails in a helper can't pass, even if the test doesn't await the helper", () => {
@@ -87,5 +90,5 @@ it("a property that fails in a helper can't pass, even if the test doesn't await
 
   const output = gradeWith(formatSuite("import * as fc from 'fast-check';", test));
 
-  expect(output).toContain('passed 0, failed 0, timed out 0, could not be graded 1');
+  expect(output).toContain('passed 0, failed 1, timed out 0, could not be graded 0');
 });

@@ -11,6 +11,7 @@ import {
   setState,
 } from '@vitest/expect';
 import { recordFailedMatchers } from '../../../verdict/matchers.ts';
+import { guardAssertion } from './guard-assertion.ts';
 
 type Globals = Record<symbol, unknown>;
 
@@ -18,7 +19,7 @@ type Globals = Record<symbol, unknown>;
 export function createSuiteExpect(): ExpectStatic {
   for (const plugin of [JestExtend, JestChaiExpect, JestAsymmetricMatchers]) chai.use(plugin);
   const expect = ((value: unknown, message?: string) =>
-    chai.expect(value, message)) as unknown as ExpectStatic;
+    guardAssertion(chai.expect(value, message))) as unknown as ExpectStatic;
   const globals = globalThis as unknown as Globals;
   Object.assign(expect, chai.expect, globals[ASYMMETRIC_MATCHERS_OBJECT]);
   Object.assign(expect, {

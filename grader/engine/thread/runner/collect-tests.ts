@@ -1,14 +1,17 @@
+import { raiseSuiteError, SuiteError } from '../suite-error.ts';
 import type { Coroutine } from './coroutine.ts';
 import { type Group, type Hook, type HookName, isGroup } from './group.ts';
 
 /** The group whose callback is currently running. */
 let currentGroup: Group | undefined;
+const takenIds = new Set<string>();
 
 /**
  * Collects the tests that `load` defines. As in vitest, a `describe` callback runs after the code
  * that encloses it.
  */
 export function* collectTests(load: () => void): Coroutine<Group> {
+  takenIds.clear();
   const file = createGroup([], false, load);
   yield* collectGroup(file);
   return file;
@@ -21,19 +24,32 @@ function* collectGroup(group: Group): Coroutine<void> {
   } finally {
     currentGroup = undefined;
   }
-  if (group.members.length === 0 && !group.skipped)
-    throw new Error(`there are no tests in ${group.titles.join(' > ') || 'it'}`);
-  for (const member of group.members) {
+  const { members, skipped, titles, origin } = group;
+  if (members.length === 0 && !skipped)
+    throw new SuiteError(`there are no tests in ${titles.join(' > ') || 'it'}`, origin.stack);
+  for (const member of members) {
     if (isGroup(member)) yield* collectGroup(member);
   }
 }
 
 /** Adds a test to the current group. A test without a body is a todo. */
-export function addTest(name: string, body: (() => unknown) | null, skipped: boolean): void {
+export function addTest(title: string, body: (() => unknown) | null, skipped: boolean): void {
   const { titles, members, skipped: groupSkipped } = requireCurrentGroup('it');
-  const path = [...titles, name];
   const run = skipped || groupSkipped ? null : body;
-  members.push({ id: path.join(' > '), group: path[0]!, name, run });
+  const name = run ? claimName(titles, title) : title;
+  const test = { id: [...titles, name].join(' > '), group: titles[0] ?? title, name, run };
+  members.push(titles.length > 0 ? test : { ...test, origin: new Error() });
+}
+
+/** Results are stored by id, so a repeated title gets a number: `adds`, `adds (2)`. */
+function claimName(titles: readonly string[], title: string): string {
+  for (let count = 1; ; count += 1) {
+    const name = count === 1 ? title : `${title} (${count})`;
+    const id = [...titles, name].join(' > ');
+    if (takenIds.has(id)) continue;
+    takenIds.add(id);
+    return name;
+  }
 }
 
 /** Adds a nested group to the current group. */
@@ -49,11 +65,11 @@ export function addHook(name: HookName, hook: Hook): void {
 }
 
 function requireCurrentGroup(caller: string): Group {
-  if (!currentGroup) throw new Error(`${caller} can't be called inside a test or a hook`);
+  if (!currentGroup) raiseSuiteError(`${caller} can't be called inside a test or a hook`);
   return currentGroup;
 }
 
 function createGroup(titles: readonly string[], skipped: boolean, define: () => unknown): Group {
   const hooks = { beforeAll: [], beforeEach: [], afterEach: [], afterAll: [] };
-  return { titles, skipped, members: [], hooks, define };
+  return { titles, skipped, members: [], hooks, define, origin: new Error() };
 }

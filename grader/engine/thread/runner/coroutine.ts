@@ -4,14 +4,19 @@
  */
 export type Coroutine<Result> = Generator<unknown, Result, unknown>;
 
+type WaitFor = (promise: PromiseLike<unknown>) => PromiseLike<unknown>;
+
 /**
  * Runs a coroutine. It stays synchronous until a promise is yielded, so most suites never wait for
- * one.
+ * one. Each promise passes through `waitFor`.
  */
-export function runCoroutine<Result>(coroutine: Coroutine<Result>): Result | Promise<Result> {
+export function runCoroutine<Result>(
+  coroutine: Coroutine<Result>,
+  waitFor: WaitFor = (promise) => promise,
+): Result | Promise<Result> {
   let step = coroutine.next();
   while (!step.done) {
-    if (isPromise(step.value)) return continueAsync(coroutine, step.value);
+    if (isPromise(step.value)) return continueAsync(coroutine, step.value, waitFor);
     step = coroutine.next(step.value);
   }
   return step.value;
@@ -20,11 +25,12 @@ export function runCoroutine<Result>(coroutine: Coroutine<Result>): Result | Pro
 async function continueAsync<Result>(
   coroutine: Coroutine<Result>,
   first: PromiseLike<unknown>,
+  waitFor: WaitFor,
 ): Promise<Result> {
-  let step = await resumeAfter(coroutine, first);
+  let step = await resumeAfter(coroutine, waitFor(first));
   while (!step.done)
     step = isPromise(step.value)
-      ? await resumeAfter(coroutine, step.value)
+      ? await resumeAfter(coroutine, waitFor(step.value))
       : coroutine.next(step.value);
   return step.value;
 }

@@ -1,4 +1,4 @@
-import { unsupportedFeatureError } from './unsupported-features.ts';
+import { rejectFeature } from './unsupported-features.ts';
 
 /** The callback of a test, group or hook. In a table, it receives the case as arguments. */
 export type Body = (...args: unknown[]) => unknown;
@@ -26,7 +26,7 @@ export function parseDefinition([second, third]: DefinitionArgs): {
   const body = [second, third].find((each) => typeof each === 'function') ?? null;
   const options = typeof second === 'object' ? second : {};
   for (const [name, value] of Object.entries(options)) {
-    if (value && !supportedOptions.has(name)) throw unsupportedFeatureError(name);
+    if (value && !supportedOptions.has(name)) rejectFeature(name);
   }
   return { body, skipped: Boolean(options.skip || options.todo) };
 }
@@ -36,5 +36,5 @@ export function parseDefinition([second, third]: DefinitionArgs): {
  * context, fixtures or `done`.
  */
 export function rejectTestContext(body: Body | null, argCount: number): void {
-  if (body && body.length > argCount) throw unsupportedFeatureError('the test context');
+  if (body && body.length > argCount) rejectFeature('the test context');
 }

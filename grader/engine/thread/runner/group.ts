@@ -1,12 +1,14 @@
 /** A collected test. */
 export interface Test {
-  /** The titles of its groups and its own, joined. Stable across runs. */
+  /** The titles of its groups and its own, joined. Unique, and stable across runs. */
   readonly id: string;
   /** The outermost title. */
   readonly group: string;
   readonly name: string;
   /** Null for a skipped or todo test. */
   readonly run: (() => unknown) | null;
+  /** Its stack leads to the definition. Only set outside any `describe`. */
+  readonly origin?: Error;
 }
 
 /** A `describe` block or the whole file, with its tests and groups in source order. */
@@ -18,6 +20,8 @@ export interface Group {
   readonly hooks: Readonly<Record<HookName, Hook[]>>;
   /** The `describe` callback. */
   readonly define: () => unknown;
+  /** Its stack leads to the definition. */
+  readonly origin: Error;
 }
 
 export type HookName = 'beforeAll' | 'beforeEach' | 'afterEach' | 'afterAll';
@@ -27,9 +31,12 @@ export function isGroup(member: Test | Group): member is Group {
   return 'members' in member;
 }
 
-/** Returns all tests in a group and its nested groups, in source order. */
+/** Returns the tests in a group and its nested groups in source order, except the skipped ones. */
 export function flattenTests({ members }: Group): Test[] {
-  return members.flatMap((member) => (isGroup(member) ? flattenTests(member) : [member]));
+  return members.flatMap((member) => {
+    if (isGroup(member)) return flattenTests(member);
+    return member.run ? [member] : [];
+  });
 }
 
 /** Returns a copy of the group in which every test except `id` is skipped. */

@@ -14,6 +14,8 @@ export interface RunListener {
   shouldSkip?(test: Test): boolean;
   /** Called before each test and its hooks, and before a group's beforeAll hooks. */
   onTestStart(id: string): void;
+  /** Waits for whatever a test has left running, and returns the failure that counts. */
+  settle?(test: Test, failure: Failure | null): Coroutine<Failure | null>;
   /** Called after a test and its hooks, with their first failure. */
   onTestEnd(test: Test, failure: Failure | null): void;
   /** Called when beforeAll or afterAll fails. If beforeAll fails, none of the group's tests run. */
@@ -59,12 +61,10 @@ function* runTest(
   const { run } = test;
   if (!shouldRun(test, listener)) return;
   listener.onTestStart(test.id);
-  listener.onTestEnd(
-    test,
-    yield* runWithHooks(before, after, function* () {
-      yield run!();
-    }),
-  );
+  const failure = yield* runWithHooks(before, after, function* () {
+    yield run!();
+  });
+  listener.onTestEnd(test, listener.settle ? yield* listener.settle(test, failure) : failure);
 }
 
 function shouldRun(test: Test, listener: RunListener): boolean {
