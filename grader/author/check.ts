@@ -119,7 +119,8 @@ async function checkStub({ dir }: Exercise, variantGrader: VariantGrader): Promi
   const path = join(dir, publicFiles.stub);
   const record = await variantGrader.grade(readFileSync(path, 'utf8'));
   const findings: Finding[] = [];
-  if (record.problem)
+  // `checkReference` reports a mistake in the suite.
+  if (record.problem && record.problem.kind !== 'suite')
     findings.push(
       new AuthorError(
         path,

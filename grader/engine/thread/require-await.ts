@@ -3,7 +3,7 @@
 import { SuiteError } from './suite-error.ts';
 
 /** A call that hasn't finished. */
-export interface PendingCall {
+interface PendingCall {
   readonly name: string;
   /** An assertion's promise only decides the test, whereas the test needs the data of a sample. */
   readonly kind: 'assertion' | 'data';

@@ -8,7 +8,7 @@ import type { Failure } from './runner/run-tests.ts';
 export interface EventLoop {
   /** Awaits a promise, and rejects if nothing is left that could settle it. */
   waitFor(promise: PromiseLike<unknown>): Promise<unknown>;
-  /** Lets pending callbacks run, and returns the first rejection since the last call. */
+  /** Lets pending callbacks run, and returns the first unhandled rejection since the last call. */
   takeUnhandledRejection(): Promise<Failure | null>;
 }
 
