@@ -65,7 +65,9 @@ export class EvidenceReader {
       .filter(
         ({ isTeam, kind, text }) => isTeam && kind !== 'number' && !this.#titleWords.has(text),
       )
+      .toSorted((a, b) => b.text.length - a.text.length)
       .flatMap(({ learners }) => [...learners].map(({ group }) => group));
+    // A bare number fits several sections' teams, so the longest mention comes first.
     return (teams.includes(sendersTeam) ? [sendersTeam] : teams.slice(0, 1)).map((team) => ({
       named: this.teams.listMembers(team),
       clue: `named after ${formatTeam(team)}`,

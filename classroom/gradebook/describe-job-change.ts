@@ -44,11 +44,9 @@ export function listInputChanges(
     before.submission !== after.submission && (isKnown ? codeChange : 'its code may have changed'),
     before.suite !== after.suite && 'its tests changed',
     before.suite === after.suite && before.seed !== after.seed && "its tests' seed changed",
-    before.version !== after.version && describeVersionChange(before.version, after.version),
+    // A job that has no result has no version either.
+    before.version !== after.version &&
+      Boolean(before.version && after.version) &&
+      `${versionChange} from ${before.version} to ${after.version}`,
   ].filter((reason) => reason !== false);
-}
-
-/** A job that has no result yet has no version either. */
-function describeVersionChange(before: string, after: string): string {
-  return before && after ? `${versionChange} from ${before} to ${after}` : versionChange;
 }

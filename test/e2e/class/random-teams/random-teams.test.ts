@@ -25,7 +25,7 @@ import { Teacher } from './teacher.ts';
 reuseGradings();
 
 /** These always run. Together they bring about every event and situation. */
-const sampleSeeds = [27, 32, 34, 63, 64];
+const sampleSeeds = [1, 6, 12, 18];
 const weeksPerSeed = 2;
 const eventsPerWeek = 12;
 const eventNames = Object.keys(events) as EventName[];
