@@ -149,8 +149,8 @@ function formatAnswersForAll(
   for (const source of new Set([...sources.values()].flat())) {
     const settled = disputed.filter((one) => sources.get(one)!.includes(source));
     const effect = settled.map((one) => [one.id, listOptions(one, teams).get(source)!.toSorted()]);
-    const count = settled.length === disputed.length ? 'all' : `${settled.length} of the`;
-    const line = `  --answer ${allUploadsSubject}=${source}  ${reasons[source]}, for ${count} ${disputed.length} uploads`;
+    const count = settled.length === disputed.length ? 'all' : settled.length;
+    const line = `  --answer ${allUploadsSubject}=${source}  ${reasons[source]}, for ${count} of these uploads`;
     if (settled.length > 1) byEffect.getOrInsert(JSON.stringify(effect), line);
   }
   return byEffect.size > 0 ? ['To answer for several at once:', ...byEffect.values()] : [];

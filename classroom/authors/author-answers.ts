@@ -120,6 +120,7 @@ export function namesOtherWorker(
   teams: RosterTeams,
 ): boolean {
   const named = upload.named ?? [];
+  if (teams.areSame(named, teams.listAuthors(upload))) return false;
   const others = named.filter((id) => !upload.senders.includes(id));
   return uploads.some((other) => {
     const authors = other.isDisputed && other.named?.length ? other.named : other.authors;

@@ -18,6 +18,7 @@ import { hasStartedWork } from '../discovery/find-exercise-files.ts';
 import { thresholds } from '../discovery/thresholds.ts';
 import { getStub } from '../intake/exercise-files/stubs.ts';
 import type { SideFile } from '../intake/side-file.ts';
+import type { Authorship } from '../store/authorship.ts';
 import { getColumnKind } from '../tables/column-kinds.ts';
 import { readFields, truncateMiddle } from './read-fields.ts';
 
@@ -26,7 +27,7 @@ import { readFields, truncateMiddle } from './read-fields.ts';
  * or other files. `trees` is the folder that holds the students' files.
  */
 export function findPartners(
-  { learners, looseFiles }: Pick<ClassSubmissions, 'learners' | 'looseFiles'>,
+  { learners, looseFiles, authors }: Pick<ClassSubmissions, 'learners' | 'looseFiles' | 'authors'>,
   assignment: Assignment,
   trees: string,
 ): Partner[] {
@@ -55,7 +56,11 @@ export function findPartners(
       others.map(({ person }) => ({ source, learner: person.id, submitter, text: text.trim() })),
     );
   };
-  const inSubmissions = learners.flatMap((learner) => {
+  const reassigned = authors.filter(
+    (one) => one.senders.length > 0 && !one.senders.some((id) => one.authors.includes(id)),
+  );
+  const inSubmissions = learners.flatMap((author) => {
+    const learner = omitUploads(author, reassigned);
     const { person, attempts, sideFiles } = learner;
     const lines = [
       ...attempts.flatMap(({ contents, matches }) => [
@@ -87,6 +92,20 @@ export function findPartners(
   );
   const all = [...inSubmissions, ...inLists];
   return [...new Map(all.map((one) => [`${one.learner}\n${one.submitter}`, one])).values()];
+}
+
+/** An upload that was taken from its sender says nothing about who works with its new authors. */
+function omitUploads(
+  learner: LearnerSubmissions,
+  uploads: readonly Authorship[],
+): LearnerSubmissions {
+  return {
+    ...learner,
+    attempts: learner.attempts.filter(({ id }) => !uploads.some((one) => one.id === id)),
+    sideFiles: learner.sideFiles.filter(
+      ({ name }) => !uploads.some((one) => name.startsWith(`${one.name}/`)),
+    ),
+  };
 }
 
 /** Returns the comment lines that a student added to the stubs. */

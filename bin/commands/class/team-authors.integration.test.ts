@@ -114,6 +114,11 @@ describe("an answer about an entry that has a student's name", () => {
       grade ada.zip=Red; expect 10 10 4 4 0; grade; expect 10 10 4 4 0`);
   });
 
+  it("doesn't make her team the partners of the team that got her first upload", async () => {
+    await play(`upload cy 4; upload ada 4 signed cy, dee; grade; grade ada.zip=named
+      upload ada 10 signed ada, ben; grade; grade ada.zip=Red; expect 10 10 4 4 0`);
+  });
+
   it('with ignore only covers the upload that was there', async () => {
     await play(`upload ada 10; upload cy 7; grade ada.zip=ignore; grade; expect 0 0 7 7 0
       upload ada 4; grade; expect 4 4 7 7 0`);
