@@ -124,7 +124,7 @@ describe('the question about authors', () => {
     await week.regrade('Red: ben, Blue: ada cy, Green: dee');
     const [question] = await listQuestions(week);
     expect(question!.remedy.match(/(?<=Totals: ).*/g)).toEqual([
-      '9 for ada and ben; 4 for cy',
+      '9 for ben and ada; 4 for cy',
       '9 for ada and cy; 0 for ben',
       '9 for ben; 4 for ada and cy',
     ]);

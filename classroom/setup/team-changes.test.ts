@@ -21,7 +21,7 @@ function listChanges(
   const savedCsv = before && formatRosterCsv(before, 'team');
   const rosters = savedCsv ? [parse(savedCsv).map(toIdentity)] : [];
   const previous = {
-    inputs: { setup: createFakeSetup('/week-1', savedCsv), rules: fakeRules },
+    inputs: { setup: createFakeSetup('/week-1', savedCsv), rules: fakeRules, knownTexts: [] },
     learners: before ? parseTeams(before) : [],
     people: { rosters, previous: new Map(), owners: {}, adjustedIds: new Map() },
   } as unknown as PreviousRun;

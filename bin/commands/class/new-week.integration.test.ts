@@ -116,9 +116,9 @@ describe('a class without --assignment', () => {
     expect(readdirSync(join(folder, 'results/week-1/downloads'))).not.toEqual([]);
   });
 
-  it("still works for an early release's Gradescope script", async () => {
+  it('is rejected for a single archive too, as on Gradescope', async () => {
     writeFiles(folder, handIn('in/learner', 'Ada'));
-    expect((await grade('in')).code).toBe(0);
+    expect((await grade('in')).code).toBe(2);
   });
 });
 

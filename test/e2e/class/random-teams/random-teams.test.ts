@@ -182,9 +182,22 @@ const situations = [
   'an answer about points',
 ];
 
-it('gives every grade rightly or holds it, in a sample with every kind of event', async () => {
-  const tally = new Tally();
-  for (const seed of sampleSeeds) await playSeed(seed, tally);
+const sampleTally = new Tally();
+const sampleRuns = new Map<number, Promise<void>>();
+
+function playSample(seed: number): Promise<void> {
+  return sampleRuns.getOrInsertComputed(seed, () => playSeed(seed, sampleTally));
+}
+
+it.each(sampleSeeds)('gives every grade rightly or holds it, in sample %i', async (seed) => {
+  const rightBefore = sampleTally.get('right grades');
+  await playSample(seed);
+  expect(sampleTally.get('right grades')).toBeGreaterThan(rightBefore);
+});
+
+it('has every kind of event in its samples', async () => {
+  for (const seed of sampleSeeds) await playSample(seed);
+  const tally = sampleTally;
   expect([...eventNames, ...situations].filter((name) => tally.get(name) === 0)).toEqual([]);
   // Neither holding nor exempting may be how most grades pass.
   const others = tally.get('held grades') + tally.get('wrong but exempt grades');
