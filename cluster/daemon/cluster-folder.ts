@@ -115,6 +115,16 @@ export class ClusterFolder {
     return join(this.nodes, node, 'var', 'log', 'pods');
   }
 
+  /** Returns the directory for a node's `emptyDir` volumes, with one subdirectory per Pod UID. */
+  emptyDirsOf(node: string): string {
+    return join(this.nodes, node, 'var', 'lib', 'kubelet', 'pods');
+  }
+
+  /** The file that lists the commands of the Pods that were evicted for filling the disk. */
+  get diskEvictions(): string {
+    return join(this.path, 'disk-evictions.json');
+  }
+
   /** The nodes' disks, with one subdirectory per node. */
   get nodes(): string {
     return join(this.path, 'nodes');

@@ -6,6 +6,7 @@ import type { ClusterAddresses } from '../kubernetes/live/addresses.ts';
 import type { CoreOutput } from '../kubernetes/live/exchange.ts';
 import type { UsageReport } from '../kubernetes/node/metrics/metrics-server.ts';
 import type { ClusterImages } from '../runtime/image-store/cluster-images.ts';
+import type { EmptyDirs } from '../runtime/isolation/empty-dirs.ts';
 import { type MachineOptions, openMachine } from '../runtime/local-machine.ts';
 import type { LogFolder } from '../runtime/log/log-folder.ts';
 import type { Machine } from '../runtime/machine.ts';
@@ -43,6 +44,9 @@ export interface ClusterMachinesOptions {
   readonly core: () => CoreSupervisor;
   /** Returns the directory for a node's container logs. */
   readonly logs: (node: string) => LogFolder;
+  readonly emptyDirs: (node: string) => EmptyDirs;
+  /** The file that remembers which Pods filled the disk. */
+  readonly evictionsFile: string;
 }
 
 /**
@@ -79,6 +83,8 @@ export class ClusterMachines {
     mayStart,
     core,
     logs,
+    emptyDirs,
+    evictionsFile,
   }: ClusterMachinesOptions) {
     this.#curlrc = new Curlrc(curlHome);
     this.#core = core;
@@ -100,7 +106,7 @@ export class ClusterMachines {
       void this.#syncListeners();
       this.policies.refresh();
     };
-    const diskMonitor = new DiskMonitor([folder, disk]);
+    const diskMonitor = new DiskMonitor([folder, disk], evictionsFile);
     for (const [index, node] of nodes.entries()) {
       const logFolder = logs(node);
       this.logs.set(node, logFolder);
@@ -114,6 +120,7 @@ export class ClusterMachines {
         mayStart,
         network: this.#network,
         logs: logFolder,
+        emptyDirs: emptyDirs(node),
       });
       machine.onEvents = () => core().addMachineEvents(node, machine.takeEvents());
       this.#machines.set(node, machine);

@@ -10,6 +10,7 @@ import { openAddons, type RunningAddons } from '../addons/open-addons.ts';
 import { planAddresses } from '../kubernetes/live/addresses.ts';
 import type { ComponentFailure } from '../kubernetes/live/exchange.ts';
 import { RuntimeState } from '../kubernetes/node/runtime/runtime-state.ts';
+import { EmptyDirs } from '../runtime/isolation/empty-dirs.ts';
 import { findIsolation } from '../runtime/isolation/find-isolation.ts';
 import { LogFolder } from '../runtime/log/log-folder.ts';
 import type { Certificates } from '../servers/certificates/certificates.ts';
@@ -41,7 +42,7 @@ import { FailureLog } from './failure-log.ts';
 import { followWorkspace } from './follow-workspace.ts';
 import { handleWebRequest } from './handle-web-request.ts';
 import { openImages } from './open-images.ts';
-import { reclaimVolumes } from './reclaim-volumes.ts';
+import { reclaimEmptyDirs, reclaimVolumes } from './reclaim-volumes.ts';
 import { signRequests } from './sign-requests.ts';
 import { getSourceRoot, getWorkspaceOf, readThrowawayInfo } from './throwaway-info.ts';
 import { getEnforcementWarnings, watchNetworkPolicies } from './watch-network-policies.ts';
@@ -120,6 +121,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   const nodeNames = Array.from({ length: nodes }, (_, index) => `node-${index + 1}`);
   const { images, describe: listLoadedImages } = openImages(root, runFolder, () => core!);
   const consent = new ConsentGate(getWorkspaceOf(root));
+  const emptyDirs = (node: string) => new EmptyDirs(folder.emptyDirsOf(node));
   const machines = new ClusterMachines({
     images,
     mayStart: consent.mayStart,
@@ -130,6 +132,8 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
     curlHome: folder.curlHome,
     core: () => core!,
     logs: (node) => new LogFolder(folder.logsOf(node), true, listPodUids(node)),
+    emptyDirs,
+    evictionsFile: folder.diskEvictions,
   });
   const recordFailures = (failures: readonly ComponentFailure[]) => {
     for (const failure of failures) activity.recordFailure(failure, faults.record(failure, core));
@@ -176,6 +180,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
     machines.policies.onPoliciesChanged(hasPolicies),
   );
   void reclaimVolumes(admin, folder.disk);
+  for (const node of nodeNames) void reclaimEmptyDirs(admin, emptyDirs(node), listPodUids(node));
   void signRequests(admin, certificates.signer, clusterNow);
   void watchEvents(admin, activity);
   const { parts, partProblems } = followWorkspace({

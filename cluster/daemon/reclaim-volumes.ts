@@ -1,7 +1,8 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import type { PersistentVolume, Stored } from 'course/kit';
+import type { PersistentVolume, Pod, Stored } from 'course/kit';
 import { removeTree } from '../../platform/index.ts';
+import type { EmptyDirs } from '../runtime/isolation/empty-dirs.ts';
 import type { AdminClient } from '../supervisor/admin-client.ts';
 
 /**
@@ -24,6 +25,24 @@ export async function reclaimVolumes(
       // A Pod that was deleted by force may still be writing.
       console.error(`Couldn't delete the files of the volume ${name}: ${error}`);
     }
+  }
+}
+
+/**
+ * Removes the `emptyDir` volumes that a crash left without a Pod. The kubelet takes care of those
+ * in `kubeletPods`, but the crash may have cost it its records, so the apiserver decides the rest.
+ */
+export async function reclaimEmptyDirs(
+  client: Pick<AdminClient, 'get'>,
+  emptyDirs: EmptyDirs,
+  kubeletPods: readonly string[],
+): Promise<void> {
+  const unknown = emptyDirs.listPods().filter((uid) => !kubeletPods.includes(uid));
+  if (unknown.length === 0) return;
+  const pods = await client.get<{ items?: Stored<Pod>[] }>('/api/v1/pods').catch(() => undefined);
+  if (!pods?.items) return;
+  for (const uid of unknown) {
+    if (!pods.items.some(({ metadata }) => metadata.uid === uid)) emptyDirs.removePod(uid);
   }
 }
 

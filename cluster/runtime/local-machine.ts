@@ -2,7 +2,12 @@ import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Duplex, Readable } from 'node:stream';
 import { badRequest } from 'course/kit';
-import { type MachineCommand, type MachineEvent, mountFailurePrefix } from '#kubernetes-logic';
+import {
+  type MachineCommand,
+  type MachineEvent,
+  mountFailurePrefix,
+  type PodSandboxConfig,
+} from '#kubernetes-logic';
 import { builtFile } from '../../grader/hosting.ts';
 import { removeTree } from '../../platform/index.ts';
 import type {
@@ -13,7 +18,10 @@ import type {
 import { clusterNow } from '../supervisor/steady-clock.ts';
 import type { ClusterImages } from './image-store/cluster-images.ts';
 import type { Disk } from './isolation/disk.ts';
+import { EmptyDirs, linkEmptyDirs } from './isolation/empty-dirs.ts';
 import { findIsolation } from './isolation/find-isolation.ts';
+import { canMountHostFolders } from './isolation/host-folders.ts';
+import { isolatedHome } from './isolation/pod-command.ts';
 import { createHostEnvironment, createIsolatedEnvironment } from './isolation/pod-environment.ts';
 import { LogFolder } from './log/log-folder.ts';
 import { readLog } from './log/read-log.ts';
@@ -22,12 +30,13 @@ import type { PodNetwork } from './network/pod-network.ts';
 import { toNetworkPod } from './network/to-network-pod.ts';
 import type { ContainerRun } from './pod/container-run.ts';
 import { DiskMonitor } from './pod/disk-monitor.ts';
-import { enforceFileLimit } from './pod/file-limits.ts';
+import { enforceFileLimit, pollFileLimit } from './pod/file-limits.ts';
 import { LocalPod, type PodOptions } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';
 import { enforceMemoryLimits, updateMemoryLimit } from './pod/memory-limits.ts';
 import { stopContainers } from './pod/stop-containers.ts';
 import { runProbe } from './probe/run-probe.ts';
+import { getVolumePath } from './shim/rootfs/pod-layout.ts';
 import { attachToContainer } from './terminal/attach-to-container.ts';
 import { execInContainer } from './terminal/exec-in-container.ts';
 
@@ -49,6 +58,8 @@ export interface MachineOptions {
   readonly mayStart?: PodOptions['mayStart'];
   /** Where logs are stored. By default they're under `folder` and are deleted with the machine. */
   readonly logs?: LogFolder;
+  /** Where `emptyDir` volumes are stored, with the same default. */
+  readonly emptyDirs?: EmptyDirs;
   /**
    * The host directory that backs `hostPath` and persistent volumes, shared by all machines.
    * Without it, they expose nothing of the host.
@@ -84,6 +95,7 @@ class LocalMachine implements Machine {
   readonly #mayStart: PodOptions['mayStart'];
   readonly #network: PodNetwork;
   readonly #logs: LogFolder;
+  readonly #emptyDirs: EmptyDirs;
   readonly #disk: Disk | undefined;
   readonly #diskMonitor: DiskMonitor;
   readonly #images: ClusterImages | undefined;
@@ -94,7 +106,7 @@ class LocalMachine implements Machine {
   readonly #failedSandboxes = new Map<string, CommandOf<'run-sandbox'>>();
   readonly #memoryTimer = setInterval(() => {
     enforceMemoryLimits([...this.#pods.values()]);
-    for (const pod of this.#pods.values()) enforceFileLimit(pod);
+    for (const pod of this.#pods.values()) pollFileLimit(pod);
   }, memoryCheckIntervalMs).unref();
   #events: MachineEvent[] = [];
   #isShuttingDown = false;
@@ -117,6 +129,7 @@ class LocalMachine implements Machine {
     removeTree(this.#folder);
     mkdirSync(this.#folder, { recursive: true });
     this.#logs = options.logs ?? new LogFolder(join(this.#folder, 'logs'));
+    this.#emptyDirs = options.emptyDirs ?? new EmptyDirs(join(this.#folder, 'volumes'));
     this.#disk =
       options.disk === undefined ? undefined : { folder: options.disk, logs: this.#logs.path };
     this.#diskMonitor = options.diskMonitor ?? new DiskMonitor([folder, options.disk ?? folder]);
@@ -178,7 +191,7 @@ class LocalMachine implements Machine {
 
   async close(): Promise<void> {
     clearInterval(this.#memoryTimer);
-    await Promise.all(Array.from(this.#pods.keys(), (uid) => this.#removePod(uid)));
+    await Promise.all(Array.from(this.#pods.keys(), (uid) => this.#releasePod(uid)));
     removeTree(this.#folder);
   }
 
@@ -200,16 +213,27 @@ class LocalMachine implements Machine {
     const { hostname = pod.name } = config;
     const disk = config.disk && this.#disk;
     const images = this.#images && { roots: this.#images.folder, scratch: home };
+    const diskVolumes = this.#openDiskVolumes(pod.uid, config);
+    const volumes = Array.from(diskVolumes, ([name, source]) => ({
+      source,
+      target: getVolumePath({ home: this.#isolated ? isolatedHome : home }, name),
+    }));
+    if (!this.#isolated) linkEmptyDirs(volumes);
     const next = new LocalPod({
       sandbox,
       pod,
       ip,
       config,
       home,
+      diskVolumes,
+      removeVolumes: () => {
+        // The kubelet wouldn't hear of the eviction, and would restart the Pod without its data.
+        if (!this.#isShuttingDown) this.#emptyDirs.removePod(pod.uid);
+      },
       isolated: this.#isolated,
       program: this.#program,
       environment: this.#isolated
-        ? createIsolatedEnvironment(hostname, { disk, images })
+        ? createIsolatedEnvironment(hostname, { disk, volumes, images })
         : createHostEnvironment(
             hostname,
             { home, ...(disk && { disk: disk.folder }) },
@@ -226,10 +250,10 @@ class LocalMachine implements Machine {
           this.#network.join(toNetworkPod(next, this.#isolated, this.#address));
       },
       emit: (event) => {
-        // A fast writer may run out of space and fail between two checks.
-        if (event.type === 'ended' && event.exitCode !== 0 && next.process.isAlive) {
+        // A fast writer may finish, or run out of space and fail, between two checks.
+        if (event.type === 'ended' && next.process.isAlive) {
           enforceFileLimit(next);
-          this.#diskMonitor.check();
+          if (event.exitCode !== 0) this.#diskMonitor.check();
         }
         this.#emit(event);
       },
@@ -240,6 +264,14 @@ class LocalMachine implements Machine {
     }
     this.#pods.set(pod.uid, next);
     this.#network.join(toNetworkPod(next, this.#isolated, this.#address));
+  }
+
+  #openDiskVolumes(uid: string, { emptyDirs = [] }: PodSandboxConfig): Map<string, string> {
+    const names = emptyDirs.filter(({ isInMemory }) => !isInMemory).map(({ name }) => name);
+    // Where they can't be mounted, the shim creates them in memory.
+    if (names.length > 0 && this.#isolated && !canMountHostFolders()) return new Map();
+    const mode = this.#isolated ? 0o777 : 0o755;
+    return new Map(names.map((name) => [name, this.#emptyDirs.open(uid, name, mode)]));
   }
 
   #startContainer(command: CommandOf<'start-container'>): void {
@@ -296,11 +328,19 @@ class LocalMachine implements Machine {
     this.#failedSandboxes.delete(uid);
     this.#logs.forgetPod(uid);
     const pod = this.#pods.get(uid);
+    await this.#releasePod(uid);
+    pod?.removeLogs();
+    this.#emptyDirs.removePod(uid);
+  }
+
+  /** Stops a Pod and deletes only what a reboot would lose. */
+  async #releasePod(uid: string): Promise<void> {
+    const pod = this.#pods.get(uid);
     if (!pod) return;
     this.#pods.delete(uid);
     this.#network.leave(uid);
     await pod.stop();
-    pod.removeLogs();
+    for (const { log } of pod.runs) log.close();
     removeTree(pod.home);
   }
 

@@ -30,7 +30,7 @@ export interface Machine {
    * nothing, and doesn't take an interrupted Job's exit code for its result.
    */
   shutDown(gracePeriodSeconds: number, signal?: AbortSignal): Promise<string[]>;
-  /** Kills all of the machine's processes and removes its files. */
+  /** Kills all of the machine's processes and removes its files, except for logs and volumes. */
   close(): Promise<void>;
 }
 

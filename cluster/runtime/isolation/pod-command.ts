@@ -27,9 +27,9 @@ const capabilities = [
   'NET_BIND_SERVICE',
 ];
 
-/** The shim's directory for containers' files and `emptyDir` volumes, which is in memory. */
+/** The shim's directory for containers' files and the Pod's volumes, which is in memory. */
 export const isolatedHome = '/pod';
-/** A Pod is evicted if that directory holds more than this. */
+/** A Pod is evicted if that directory and its `emptyDir` volumes together hold more than this. */
 export const maxPodFilesMiB = 512;
 
 /**
@@ -38,7 +38,7 @@ export const maxPodFilesMiB = 512;
  */
 const tmpfsMiB = { [isolatedHome]: maxPodFilesMiB + 16, '/dev': 64 };
 /** Even an empty file takes about a kilobyte of memory. */
-const filesPerMiB = 400;
+export const filesPerMiB = 400;
 
 /** Sets those sizes, then runs its arguments. Bubblewrap's `--size` doesn't apply to `/dev`. */
 const limitTmpfsScript = [
@@ -52,6 +52,8 @@ const limitTmpfsScript = [
 /** The host directories that a Pod uses. */
 export interface PodStorage {
   readonly disk?: Disk | undefined;
+  /** The `emptyDir` volumes that are on disk. */
+  readonly volumes?: readonly HostFolder[];
   /** The unpacked images, and a directory of the Pod's own for what its containers write. */
   readonly images?: { readonly roots: string; readonly scratch: string } | undefined;
 }
@@ -73,7 +75,7 @@ export function buildNodeCommand(
 /** Builds the command line that starts a Pod's shim in its own namespaces. */
 export function buildIsolatedShimCommand(
   hostname: string,
-  { disk, images }: PodStorage = {},
+  { disk, volumes = [], images }: PodStorage = {},
 ): string[] {
   const { node, program } = builtInPaths;
   const { bound, links } = findSystemFolders();
@@ -100,7 +102,11 @@ export function buildIsolatedShimCommand(
     String(programFd),
     program,
   ];
-  const folders = [...(disk ? prepareDisk(disk) : []), ...(images ? prepareImages(images) : [])];
+  const folders = [
+    ...(disk ? prepareDisk(disk) : []),
+    ...volumes,
+    ...(images ? prepareImages(images) : []),
+  ];
   const mounts = [...bindHostFolders(folders), ...extra, '--remount-ro', '/'];
   if (folders.length === 0) return wrapInBubblewrap(hostname, command, mounts);
   return stageHostFolders(folders, wrapInBubblewrap(hostname, command, mounts, getPersistentUid()));

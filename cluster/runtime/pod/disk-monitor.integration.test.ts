@@ -9,6 +9,7 @@ import '../../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { reportSkipped } from '../../../test/support/report-skipped.ts';
+import { findIsolation } from '../isolation/find-isolation.ts';
 import { describeBothModes } from '../testing/isolation-modes.ts';
 import type { DiskReport, ScriptedPod } from '../testing/run-pods-in-turn.ts';
 
@@ -65,6 +66,12 @@ describe.skipIf(!canMount)('on a small disk', () => {
       expect(volumeFiles).toContain('part-10');
     });
 
+    it('still holds the replacement after a restart', async () => {
+      const writer = { script: write(35, '> data/part-$i') };
+      const { outcomes } = await runOnDisk(isolated, [writer, { ...writer, isAfterRestart: true }]);
+      expect(outcomes).toEqual([evicted, expect.stringContaining('DiskPressure')]);
+    });
+
     it('starts the replacement once the files are deleted, even if space is still low', async () => {
       const writer = { script: `test -e data/stop || ${write(35, '> data/part-$i')}` };
       const cleaner = { script: 'rm data/part-*; touch data/stop' };
@@ -90,16 +97,20 @@ describe.skipIf(!canMount)('on a small disk', () => {
     });
   });
 
-  it.each(['tmp', 'scratch'])(
-    'evicts a plain process that fills its own %s, and frees the space',
-    async (folder) => {
+  it.each([
+    { folder: 'tmp', isolated: false },
+    { folder: 'scratch', isolated: false },
+    ...(findIsolation().isAvailable ? [{ folder: 'scratch', isolated: true }] : []),
+  ])(
+    'evicts a Pod that fills its own $folder, and frees the space (isolated: $isolated)',
+    async ({ folder, isolated }) => {
       const { outcomes } = await runOnDisk(
-        false,
+        isolated,
         [
           { script: write(22, `> ${folder}/part-$i`) },
           {
             script:
-              'until test "$(df -Pm . | awk \'END { print $3 }\')" -lt 20; do sleep 0.1; done',
+              'until test "$(df -Pm data | awk \'END { print $3 }\')" -lt 20; do sleep 0.1; done',
           },
         ],
         250,

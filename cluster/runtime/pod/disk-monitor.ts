@@ -1,5 +1,7 @@
 import { type Stats, statfsSync, statSync } from 'node:fs';
 import type { Container } from 'course/kit';
+import { readJson } from '../../supervisor/store/read-json.ts';
+import { replaceFile } from '../../supervisor/store/replace-file.ts';
 import { evictForShortage, minAvailableBytes, minBlamedBytes } from './file-limits.ts';
 import type { LocalPod } from './local-pod.ts';
 import { listFiles, listOpenFiles, sumFileBytes } from './measure-files.ts';
@@ -44,15 +46,22 @@ export class DiskMonitor {
   readonly #folders: readonly string[];
   readonly #pods = new Map<LocalPod, PodUsage>();
   /** The commands of evicted Pods, each with the shortfall at which it may run again. */
-  readonly #evictedCommands = new Map<string, number>();
+  readonly #evictedCommands: Map<string, number>;
+  readonly #evictionsFile: string | undefined;
   #timer: NodeJS.Timeout | undefined;
   #checkedAt = Date.now();
   /** How far the disks are below the threshold: the least value since Pods were last measured. */
   #shortfall = 0;
 
-  /** `folders` hold the Pods' own files and their volumes, possibly on different disks. */
-  constructor(folders: readonly string[]) {
+  /**
+   * `folders` hold the Pods' own files and their volumes, possibly on different disks.
+   * `evictionsFile` lets replacements keep waiting after the cluster restarts.
+   */
+  constructor(folders: readonly string[], evictionsFile?: string) {
     this.#folders = folders;
+    this.#evictionsFile = evictionsFile;
+    const saved = evictionsFile && readJson(evictionsFile);
+    this.#evictedCommands = new Map(Object.entries(saved ?? {}));
   }
 
   /** Watches a Pod until it stops. Call this for each container, with its writable volumes. */
@@ -109,8 +118,19 @@ export class DiskMonitor {
   }
 
   #forgetShortage(): void {
-    this.#evictedCommands.clear();
     for (const usage of this.#pods.values()) usage.bytes = undefined;
+    if (this.#evictedCommands.size === 0) return;
+    this.#evictedCommands.clear();
+    this.#saveEvictions();
+  }
+
+  #saveEvictions(): void {
+    if (!this.#evictionsFile) return;
+    try {
+      replaceFile(this.#evictionsFile, JSON.stringify(Object.fromEntries(this.#evictedCommands)));
+    } catch {
+      // The disk is completely full, which mustn't prevent the eviction.
+    }
   }
 
   #evictWriters(low: readonly FileSystem[]): void {
@@ -127,6 +147,7 @@ export class DiskMonitor {
       const shortfallBefore = Math.max(0, this.#shortfall - bytes + leftoverBytes);
       for (const { container } of pod.runs)
         this.#evictedCommands.set(formatCommand(container), shortfallBefore);
+      this.#saveEvictions();
       void evictForShortage(pod, 'ephemeral-storage', availableBytes);
     }
   }
@@ -134,15 +155,15 @@ export class DiskMonitor {
 
 /** Measures how much a Pod has added to these disks, and when its files there last changed. */
 function measureWrites(
-  { home, process }: LocalPod,
+  { home, diskVolumes, process }: LocalPod,
   usage: PodUsage,
   disks: readonly FileSystem[],
   readTree: ReadTree,
 ): { bytes: number; changedAt: number } {
   const isOnDisks = ({ dev }: Stats) => disks.some(({ device }) => device === dev);
   const pids = process.pid === undefined ? [] : readTree(process.pid).map(({ pid }) => pid);
-  const own = [...listFiles(home), ...pids.flatMap(listOpenFiles)].filter(isOnDisks);
-  const files = [...own, ...[...usage.volumes].flatMap(listFiles).filter(isOnDisks)];
+  const folders = [home, ...diskVolumes.values(), ...usage.volumes];
+  const files = [...folders.flatMap(listFiles), ...pids.flatMap(listOpenFiles)].filter(isOnDisks);
   usage.inheritedBytes ??= sumFileBytes(files.filter((file) => file.birthtimeMs < usage.startedAt));
   const addedBytes = sumFileBytes(files) - usage.inheritedBytes;
   return {

@@ -1,6 +1,6 @@
 import { freemem } from 'node:os';
 import { afterEach, expect, it, vi } from 'vitest';
-import { describeIsolated } from '../testing/isolation-modes.ts';
+import { describeBothModes, describeIsolated } from '../testing/isolation-modes.ts';
 import { TestMachine } from '../testing/test-machine.ts';
 
 vi.mock('node:os', async (importOriginal) => {
@@ -18,6 +18,26 @@ function run(script: string): string {
   host = new TestMachine({ isolated: true });
   return host.run({ command: ['sh', '-c', script] }, { shared: { '/scratch': 'scratch' } });
 }
+
+describeBothModes((isolated) => {
+  function fill(script: string, volume: { isInMemory: boolean; sizeLimit?: string }): string {
+    host = new TestMachine({ isolated });
+    const config = { emptyDirs: [{ name: 'scratch', ...volume }] };
+    return host.run({ command: ['sh', '-c', script] }, { shared: { '/s': 'scratch' } }, config);
+  }
+
+  it.each([false, true])('evicts a Pod above a sizeLimit (in memory: %s)', async (isInMemory) => {
+    fill('head -c 2097152 /dev/zero > s/a; sleep 600', { isInMemory, sizeLimit: '1Mi' });
+    expect((await host.waitForEvent('evicted')).eviction.message).toBe(
+      'Usage of EmptyDir volume "scratch" exceeds the limit "1Mi". ',
+    );
+  });
+
+  it('evicts a Pod with over 512 MiB in an emptyDir on disk, even if it exits with 0', async () => {
+    fill('head -c 540000000 /dev/zero > s/a', { isInMemory: false, sizeLimit: '1Gi' });
+    expect((await host.waitForEvent('evicted')).eviction.message).toContain('containers 512Mi');
+  });
+});
 
 describeIsolated('files in memory', () => {
   it('evicts a Pod whose files exceed the limit together, even if it fails first', async () => {

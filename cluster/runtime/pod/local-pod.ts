@@ -17,6 +17,7 @@ import { isolatedHome } from '../isolation/pod-command.ts';
 import type { PodEnvironment } from '../isolation/pod-environment.ts';
 import type { LogFolder } from '../log/log-folder.ts';
 import { LogWriter } from '../log/log-writer.ts';
+import { getVolumePath } from '../shim/rootfs/pod-layout.ts';
 import type { ContainerImage } from './container-image.ts';
 import { ContainerRun } from './container-run.ts';
 import { createLoadedImage } from './loaded-image.ts';
@@ -36,6 +37,10 @@ export interface PodOptions {
   readonly isolated: boolean;
   /** The host directory for those of the Pod's own files that are on disk. */
   readonly home: string;
+  /** The host directories of its `emptyDir` volumes that are on disk, by name. */
+  readonly diskVolumes: ReadonlyMap<string, string>;
+  /** Deletes those volumes. */
+  readonly removeVolumes: () => void;
   /** Absent if the Pod can run only supplied images. */
   readonly images?: ClusterImages | undefined;
   /** Returns false if the container has to wait for the learner's consent. */
@@ -81,6 +86,10 @@ export class LocalPod {
 
   get home(): string {
     return this.#options.home;
+  }
+
+  get diskVolumes(): ReadonlyMap<string, string> {
+    return this.#options.diskVolumes;
   }
 
   get isEvicted(): boolean {
@@ -182,6 +191,11 @@ export class LocalPod {
     return stats ? (stats.blocks - stats.bfree) * stats.bsize : 0;
   }
 
+  /** Returns where the host sees a volume that isn't among `diskVolumes`. */
+  getMemoryVolumePath(name: string): string {
+    return getVolumePath({ home: this.#tmpfsPath ?? this.home }, name);
+  }
+
   /** Kills the Pod for good and deletes its own files. Its logs and the nodes' disk are kept. */
   async evict(cause: Omit<Eviction, 'at'>): Promise<void> {
     if (this.#isEvicted) return;
@@ -189,6 +203,7 @@ export class LocalPod {
     const eviction = { ...cause, at: clusterNow() };
     this.#options.emit({ type: 'evicted', uid: this.identity.uid, eviction });
     await this.stop();
+    this.#options.removeVolumes();
     try {
       removeTree(this.home);
     } catch {

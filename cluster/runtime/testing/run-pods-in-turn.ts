@@ -4,12 +4,15 @@ import { mkdirSync, readdirSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { DiskMonitor } from '../pod/disk-monitor.ts';
 import { TestMachine } from './test-machine.ts';
 
 export interface ScriptedPod {
   /** Runs in a directory that has the persistent volume `data` and the emptyDir `scratch`. */
   readonly script: string;
   readonly isBackground?: boolean;
+  /** Whether the machine restarts before this Pod. */
+  readonly isAfterRestart?: boolean;
 }
 
 export interface DiskReport {
@@ -20,24 +23,41 @@ export interface DiskReport {
 
 const disk = join(tmpdir(), 'disk');
 mkdirSync(join(disk, 'volume'), { recursive: true });
-const harness = new TestMachine({ isolated: process.argv[2] === 'true', disk });
+let harness = startMachine();
+const outcomes: (string | number)[] = [];
 const shared = { '/data': '/volume', '/scratch': 'scratch' };
 const uids: string[] = [];
-for (const { script, isBackground } of JSON.parse(process.argv[3]!) as ScriptedPod[]) {
-  const uid = harness.run({ command: ['sh', '-c', script] }, { shared }, { disk: true });
+for (const { script, isBackground, isAfterRestart } of JSON.parse(
+  process.argv[3]!,
+) as ScriptedPod[]) {
+  if (isAfterRestart) {
+    await stopMachine();
+    harness = startMachine();
+  }
+  const config = { disk: true, emptyDirs: [{ name: 'scratch', isInMemory: false }] } as const;
+  const uid = harness.run({ command: ['sh', '-c', script] }, { shared }, config);
   uids.push(uid);
   await harness.waitForEvent(isBackground ? 'started' : 'ended', `${uid}-0`);
 }
-// Leave time for a wrong eviction of a Pod in the background.
-await pause(500);
-const events = [...harness.events, ...harness.machine.takeEvents()];
-const outcomes = uids.map(findOutcome);
-await harness.close();
+await stopMachine();
 const report: DiskReport = { outcomes, volumeFiles: readdirSync(join(disk, 'volume')) };
 console.log(JSON.stringify(report));
 
+function startMachine(): TestMachine {
+  const diskMonitor = new DiskMonitor([disk], join(tmpdir(), 'evictions.json'));
+  return new TestMachine({ isolated: process.argv[2] === 'true', disk, diskMonitor });
+}
+
+async function stopMachine(): Promise<void> {
+  // Leave time for a wrong eviction of a Pod in the background.
+  await pause(500);
+  harness.events.push(...harness.machine.takeEvents());
+  outcomes.push(...uids.splice(0).map(findOutcome));
+  await harness.close();
+}
+
 function findOutcome(uid: string): string | number {
-  for (const event of events) {
+  for (const event of harness.events) {
     if (event.type === 'evicted' && event.uid === uid) return event.eviction.message;
     if (event.type === 'ended' && event.id === `${uid}-0`) return event.message ?? event.exitCode;
   }

@@ -30,6 +30,14 @@ export interface LoadedImageInfo extends ImageManifest {
 /** The C library reads only this many name servers from /etc/resolv.conf. */
 export const maxNameservers = 3;
 
+/** One of a Pod's `emptyDir` volumes. */
+interface EmptyDirConfig {
+  readonly name: string;
+  readonly isInMemory: boolean;
+  /** A quantity, such as `100Mi`. */
+  readonly sizeLimit?: string;
+}
+
 /** A Pod sandbox's settings, other than its IP address. */
 export interface PodSandboxConfig {
   /** The hostname that its processes see. Defaults to the Pod's name. */
@@ -43,6 +51,7 @@ export interface PodSandboxConfig {
   readonly dnsConfig?: PodDNSConfig;
   /** Whether its containers mount anything from the machine's disk. */
   readonly disk?: true;
+  readonly emptyDirs?: readonly EmptyDirConfig[];
   /** Whether its containers share one PID namespace. */
   readonly sharesProcesses?: true;
   /** The most memory that its containers may use together, in bytes. */

@@ -58,12 +58,17 @@ export class LessonCluster {
   /**
    * If `useBubblewrap` is false, bubblewrap is blocked as it is on Ubuntu, and commands run as an
    * unprivileged user even if the test runs as root. The reader then agrees to run unisolated
-   * commands, unless `agrees` is false.
+   * commands, unless `agrees` is false. `dropsRoot` selects that user with bubblewrap too.
    */
-  constructor(kubectl: string, useBubblewrap = true, agrees = !useBubblewrap) {
+  constructor(
+    kubectl: string,
+    useBubblewrap = true,
+    agrees = !useBubblewrap,
+    dropsRoot = !useBubblewrap,
+  ) {
     const binDir = join(this.#home, 'programs');
     mkdirSync(binDir);
-    this.#user = useBubblewrap || process.getuid!() !== 0 ? {} : { uid: nobodyId, gid: nobodyId };
+    this.#user = !dropsRoot || process.getuid!() !== 0 ? {} : { uid: nobodyId, gid: nobodyId };
     const network = reserveNetwork(join(this.#home, '.local', 'state'));
     if (this.#user.uid) execFileSync('chown', ['-R', `${nobodyId}:${nobodyId}`, this.#home]);
     // Another user can't follow a symlink into root's home directory.

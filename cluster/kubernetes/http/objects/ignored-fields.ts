@@ -21,7 +21,6 @@ const ignoredPodFields = [
   'topologySpreadConstraints.nodeAffinityPolicy',
   'topologySpreadConstraints.nodeTaintsPolicy',
   'topologySpreadConstraints.whenUnsatisfiable',
-  'volumes.emptyDir.sizeLimit',
   ...['podAffinity', 'podAntiAffinity'].flatMap((kind) => [
     `affinity.${kind}.preferredDuringSchedulingIgnoredDuringExecution`,
     `affinity.${kind}.requiredDuringSchedulingIgnoredDuringExecution.namespaceSelector`,

@@ -209,7 +209,6 @@ it.each([
     { restartPolicy: 'Never', restartPolicyRules },
   ],
   [/drops \S+stopSignal/, {}, { lifecycle: { stopSignal: 'SIGUSR1' } }],
-  [/ignores \S+sizeLimit/, { volumes: [{ name: 'a', emptyDir: { sizeLimit: '1Mi' } }] }, {}],
   [/ignores \S+ephemeral-storage/, {}, { resources: { limits: { 'ephemeral-storage': '1Gi' } } }],
   [/ignores \S+seccompProfile/, { securityContext: { seccompProfile: localProfile } }, {}],
   [/ignores \S+appArmorProfile/, {}, { securityContext: { appArmorProfile: localProfile } }],

@@ -65,6 +65,8 @@ export interface PodRecord {
   /** Failed starts by container name, kept until the next attempt. */
   readonly refusals: Readonly<Record<string, StartFailure>>;
   readonly eviction?: Eviction;
+  /** Each container's latest restart count in earlier sandboxes, which drop their init runs. */
+  readonly restartCounts?: Readonly<Record<string, number>>;
 }
 
 type ExitEvent = Extract<MachineEvent, { type: 'ended' }>;

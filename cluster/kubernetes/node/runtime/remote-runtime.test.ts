@@ -123,6 +123,20 @@ it('marks all sandboxes and containers as stopped after a reboot', () => {
   expect(containers).toMatchObject([{ name: 'app', state: 'Exited', exitCode: 255 }]);
 });
 
+it("keeps counting an init container's restarts through reboots", () => {
+  const setup = { name: 'setup', image: 'busybox' };
+  const web = { ...podOf('web'), spec: { initContainers: [setup], containers: [app] } };
+  let runtime = startRuntime();
+  for (const attempt of [0, 1, 2]) {
+    runtime.runSandbox(web, attempt);
+    const { id, restartCount } = runtime.startContainer(web, setup);
+    expect(restartCount).toBe(attempt);
+    runtime.handleEvents([{ type: 'started', id, at: 2000 }]);
+    runtime = startRuntime(runtime.save(), attempt + 2);
+    runtime.reboot();
+  }
+});
+
 it('runs the preStop hook before stopping, and deducts its time from the grace period', () => {
   const runtime = startRuntime();
   const web = podOf('web');

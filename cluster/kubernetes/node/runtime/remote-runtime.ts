@@ -130,7 +130,10 @@ export class RemoteRuntime implements ContainerRuntime {
     // Keep only the previous sandbox, because older ones are never used.
     const sandboxes = [sandbox, ...record.sandboxes.slice(0, 1)];
     const runs = record.runs.filter(({ name }) => !initNames.includes(name));
-    this.#state.write({ ...record, sandboxes, runs, refusals: {} });
+    const restartCounts = { ...record.restartCounts };
+    for (const { name, restartCount } of record.runs.toReversed())
+      restartCounts[name] = restartCount;
+    this.#state.write({ ...record, sandboxes, runs, refusals: {}, restartCounts });
     const config = getSandboxConfig(pod);
     this.#commands.push({
       type: 'run-sandbox',
@@ -151,7 +154,8 @@ export class RemoteRuntime implements ContainerRuntime {
     const record = this.#state.getOrEmpty(pod);
     const { name, lifecycle, ports } = container;
     const previous = record.runs.find((run) => run.name === name);
-    const restartCount = previous ? previous.restartCount + 1 : 0;
+    const lastCount = previous?.restartCount ?? record.restartCounts?.[name];
+    const restartCount = typeof lastCount === 'number' ? lastCount + 1 : 0;
     const run: Run = {
       id: `containerd://${this.#newId()}`,
       name,

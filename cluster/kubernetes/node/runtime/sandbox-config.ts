@@ -5,6 +5,12 @@ import type { PodSandboxConfig } from '#kubernetes-logic';
 export function getSandboxConfig({ metadata, spec }: Pod): PodSandboxConfig {
   const { hostname, subdomain, hostAliases, dnsPolicy, dnsConfig, volumes = [] } = spec ?? {};
   const memoryLimit = quantityValue(spec?.resources?.limits?.memory ?? '0');
+  const emptyDirs = volumes.flatMap(({ name, emptyDir }) => {
+    if (!emptyDir) return [];
+    const { medium, sizeLimit = '0' } = emptyDir;
+    const hasLimit = quantityValue(sizeLimit) > 0;
+    return { name, isInMemory: Boolean(medium), ...(hasLimit && { sizeLimit: `${sizeLimit}` }) };
+  });
   return {
     hostname: truncateHostname(hostname || metadata!.name!),
     ...(subdomain && { subdomain }),
@@ -14,6 +20,7 @@ export function getSandboxConfig({ metadata, spec }: Pod): PodSandboxConfig {
     ...(volumes.some((each) => each.hostPath ?? each.persistentVolumeClaim ?? each.ephemeral) && {
       disk: true,
     }),
+    ...(emptyDirs.length > 0 && { emptyDirs }),
     ...(spec?.shareProcessNamespace && { sharesProcesses: true }),
     ...(memoryLimit > 0 && { memoryLimit }),
   };

@@ -55,6 +55,11 @@ export function getMountedFilesPath({ home }: PodLayout, container: string): str
   return join(home, 'own', container);
 }
 
+/** Returns the directory of a volume that lasts as long as the Pod. */
+export function getVolumePath({ home }: Pick<PodLayout, 'home'>, volume: string): string {
+  return join(home, 'volumes', volume);
+}
+
 /** Returns the file that holds a container's termination message. */
 export function getTerminationMessagePath(
   layout: PodLayout,

@@ -1,4 +1,13 @@
-import { appendFileSync, existsSync, mkdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  unlinkSync,
+} from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { removeTree } from '../../../../platform/index.ts';
 import type { ImageFile, Rootfs, User } from '../messages.ts';
@@ -115,5 +124,7 @@ function linkInside(root: string, path: string, target: string): void {
   // kept.
   const isInRootfs = `${realpathSync(dirname(link))}/`.startsWith(`${realpathSync(root)}/`);
   if (isInRootfs) rmSync(link, { recursive: true, force: true });
+  // A volume may still hold a link from before the cluster restarted.
+  else if (lstatSync(link, { throwIfNoEntry: false })?.isSymbolicLink()) unlinkSync(link);
   if (!existsSync(link)) symlinkSync(target, link);
 }

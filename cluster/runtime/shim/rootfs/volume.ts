@@ -2,7 +2,7 @@ import { chmodSync, existsSync, mkdirSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Rootfs } from '../messages.ts';
 import { checkHostPathType } from './check-host-path-type.ts';
-import type { PodLayout } from './pod-layout.ts';
+import { getVolumePath, type PodLayout } from './pod-layout.ts';
 
 /** A volume mounted in a container. */
 export interface Mount {
@@ -29,7 +29,7 @@ export function resolveVolumeMounts(
     .map((path) => {
       if (path === '/') throw new Error("invalid volume specification: destination can't be '/'");
       const [volume = '', ...subPath] = shared[path]!.split('/');
-      const base = volume ? join(layout.home, 'volumes', volume) : (layout.disk ?? '/no-disk');
+      const base = volume ? getVolumePath(layout, volume) : (layout.disk ?? '/no-disk');
       const folder = resolveSubPath(base, subPath, volume && layout.system ? 0o777 : 0o755);
       if (folder) return { path, folder };
       throw new Error(
