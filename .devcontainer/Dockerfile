@@ -8,7 +8,7 @@ COPY --from=registry.k8s.io/kubectl:v1.34.3 /bin/kubectl /usr/local/bin/kubectl
 # Helm's makers publish no image.
 ARG HELM_DOWNLOADS=https://get.helm.sh
 RUN platform="linux-$(dpkg --print-architecture)" \
- && curl -fsSL -o /tmp/helm.tar.gz "$HELM_DOWNLOADS/helm-v3.19.0-$platform.tar.gz" \
+ && curl -fsSL -o /tmp/helm.tar.gz "$HELM_DOWNLOADS/helm-v4.2.0-$platform.tar.gz" \
  && tar -xzf /tmp/helm.tar.gz -C /usr/local/bin --no-same-owner --strip-components=1 "$platform/helm" \
  && rm /tmp/helm.tar.gz
 # A new volume takes its owner and mode from the image. On Linux, the tools give `node` the host
