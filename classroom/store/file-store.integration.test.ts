@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { requireLocks } from '../../platform/index.ts';
 import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { openFileCopy, openFileStore } from './file-store.ts';
-import { requireLocks } from './require-locks.ts';
 import { type StoreFixture, testClassStore } from './testing/store-tests.ts';
 
 async function createTestClass(): Promise<StoreFixture> {

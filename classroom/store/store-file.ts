@@ -1,11 +1,10 @@
 import { appendFileSync, existsSync } from 'node:fs';
 import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlite';
 import { courseVersion } from '../../grader/index.ts';
+import { nameSqliteError, requireLocks, withSqliteCodes } from '../../platform/index.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import type { Row } from './database.ts';
 import { authorsVersion, initialSchema, migrations } from './migration/sqlite-tables.ts';
-import { requireLocks } from './require-locks.ts';
-import { nameSqliteError, withSqliteCodes } from './sqlite-error.ts';
 
 /** A write waits for every reader, and rendering a large class's report reads for a while. */
 const lockTimeoutMs = 60_000;

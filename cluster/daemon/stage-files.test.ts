@@ -2,7 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { DatabaseSync } from 'node:sqlite';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { ClusterFolder } from './cluster-folder.ts';
 import { isAbandoned, isDisposable } from './is-abandoned.ts';
@@ -27,6 +28,14 @@ it('lets a cluster stay for an hour after its last stage, and indefinitely befor
   openStageFiles(root).write('stage', { ...stage, state: 'over' });
   expect([30, 90].map((minutes) => isAbandoned(root, inMinutes(minutes)))).toEqual([false, true]);
   expect(isDisposable(root)).toBe(true);
+});
+
+// For ENOLCK, SQLite reports SQLITE_BUSY. For ENOSYS, it reports SQLITE_IOERR_LOCK.
+it.each([5, 3850])('says that a disk has no file locks if SQLite always reports %i', (errcode) => {
+  using _ = vi.spyOn(DatabaseSync.prototype, 'exec').mockImplementation(() => {
+    throw Object.assign(new Error('database is locked'), { errcode });
+  });
+  expect(() => openStageFiles(root).lock({ force: true })).toThrow("doesn't support file locks");
 });
 
 it('shares its records and its lock with other commands', () => {

@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
+import { nameSqliteError, requireLocks, UsageError } from '../../platform/index.ts';
+import { t } from '../../text/messages.ts';
 import type { StageLock, StageStore } from '../goals/engine/stages/stage-store.ts';
 import { readJson } from '../supervisor/store/read-json.ts';
 import { ClusterFolder } from './cluster-folder.ts';
-
-const sqliteBusy = 5;
 
 /**
  * Stores a goal's records in the directory of its cluster. Each record has its own file, so that
@@ -29,7 +29,15 @@ export function openStageFiles(root: string): StageStore {
     lock({ force } = {}) {
       const path = join(dir, 'lock.db');
       if (force) rmSync(path, { force: true });
-      return ensureDir() ? acquireLock(path) : undefined;
+      try {
+        return ensureDir() ? acquireLock(path) : undefined;
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).code !== 'ENOLCK') throw error;
+        throw new UsageError(
+          t("This disk doesn't support file locks, which a goal needs: {path}", { path: root }),
+          t('Move the workspace to a local disk, then run the same command again.'),
+        );
+      }
     },
     clear: () => rmSync(dir, { recursive: true, force: true }),
   };
@@ -54,8 +62,9 @@ function acquireLock(path: string): StageLock | undefined {
     database.exec('PRAGMA journal_mode = MEMORY; BEGIN IMMEDIATE');
   } catch (error) {
     database.close();
-    if ((error as { errcode?: number }).errcode === sqliteBusy) return undefined;
-    throw error;
+    if ((nameSqliteError(error) as NodeJS.ErrnoException).code !== 'SQLITE_BUSY') throw error;
+    requireLocks(path);
+    return undefined;
   }
   return {
     isHeld: () => database.isOpen && readInode() === inode,

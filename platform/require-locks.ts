@@ -1,6 +1,5 @@
 import { rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { DatabaseSync } from 'node:sqlite';
 import { nameSqliteError } from './sqlite-error.ts';
 
 /**
@@ -17,6 +16,8 @@ export function requireLocks(path: string): void {
 }
 
 function isLocked(path: string): boolean {
+  // An import would load SQLite in every process that uses this layer.
+  const { DatabaseSync } = process.getBuiltinModule('node:sqlite');
   try {
     using db = new DatabaseSync(path);
     db.exec('pragma user_version');
