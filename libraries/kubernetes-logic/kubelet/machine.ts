@@ -85,7 +85,7 @@ export const mountFailurePrefix = 'MountVolume.SetUp failed';
 
 /** A machine's reply when a container has to wait for the learner's consent. */
 export const consentMessage =
-  "waiting for your consent: this computer can't isolate Pods, so what this manifest runs could read, change or delete your files. To decide, run `npx course cluster up`. To agree without being asked, add --allow-unisolated";
+  "waiting for your consent: this computer can't isolate Pods, so what this manifest runs could read, change or delete your files. To agree, run `npx course cluster up --allow-unisolated`";
 
 /**
  * A requirement that a path on the machine's disk has a certain `hostPath` type, such as
