@@ -35,7 +35,7 @@ import { LocalPod, type PodOptions } from './pod/local-pod.ts';
 import { measurePods } from './pod/measure-pods.ts';
 import { enforceMemoryLimits, updateMemoryLimit } from './pod/memory-limits.ts';
 import { stopContainers } from './pod/stop-containers.ts';
-import { runProbe } from './probe/run-probe.ts';
+import { runHook, runProbe } from './probe/run-probe.ts';
 import { getVolumePath } from './shim/rootfs/pod-layout.ts';
 import { attachToContainer } from './terminal/attach-to-container.ts';
 import { execInContainer } from './terminal/exec-in-container.ts';
@@ -344,14 +344,15 @@ class LocalMachine implements Machine {
     removeTree(pod.home);
   }
 
-  async #probe({ probeId, container, probe, ports }: CommandOf<'probe'>): Promise<void> {
+  async #probe({ probeId, probeType, container, probe, ports }: CommandOf<'probe'>): Promise<void> {
     const result = { type: 'probe-result', probeId } as const;
     try {
       const { pod, run } = this.#findRun(container);
       const dialOther = (address: string, port: number) =>
         this.#network.dial(pod.identity.uid, address, port);
       const target = { pod: pod.process, ip: pod.ip, run, ports, dialOther };
-      const warning = await runProbe(target, probe);
+      const isHook = probeType === 'postStart' || probeType === 'preStop';
+      const warning = await (isHook ? runHook : runProbe)(target, probe);
       this.#emit({ ...result, result: 'success', message: warning ?? '' });
     } catch (error) {
       this.#emit({ ...result, result: 'failure', message: (error as Error).message });

@@ -8,7 +8,7 @@ import {
   type RuntimeSandbox,
   type Stored,
 } from 'course/kit';
-import type { ContainerRuntime } from '#kubernetes-logic';
+import { type ContainerRuntime, minGraceSeconds } from '#kubernetes-logic';
 
 /**
  * How a fake container behaves. By default, it runs until it's stopped and then exits immediately.
@@ -124,12 +124,17 @@ export class FakeRuntime implements ContainerRuntime {
     return statusAt(run, now);
   }
 
-  stopContainer(id: string, gracePeriodSeconds: number): void {
+  stopContainer(id: string, gracePeriodSeconds: number, after: readonly string[] = []): void {
     const run = this.#runs().find(({ container }) => container.id === id);
     if (!run) return;
-    const graceMs = gracePeriodSeconds * 1000;
+    const now = this.#clock.now();
+    const deadline = now + gracePeriodSeconds * 1000;
+    const earlier = this.#runs().filter(({ container }) => after.includes(container.id));
+    const turnAt = Math.max(now, ...earlier.map(({ end }) => end?.at ?? deadline));
+    const signalAt = Math.min(turnAt, deadline);
+    const graceMs = Math.max(deadline - signalAt, minGraceSeconds * 1000);
     const exitsInTime = run.stopsAfterMs <= graceMs;
-    const at = this.#clock.now() + Math.min(run.stopsAfterMs, graceMs);
+    const at = signalAt + Math.min(run.stopsAfterMs, graceMs);
     if (!run.end || at < run.end.at)
       run.end = { at, exitCode: exitsInTime ? run.stoppedExitCode : sigkillExitCode };
   }

@@ -4,6 +4,7 @@ import { type AddressInfo, connect } from 'node:net';
 import { afterAll, expect, it } from 'vitest';
 import type { ProbeTarget } from './dialer.ts';
 import { probeHttp } from './probe-http.ts';
+import { runHook } from './run-probe.ts';
 
 /** Redirects to the `to` parameter. Without one, the path is the status. */
 const server = createServer(({ url = '' }, response) => {
@@ -38,4 +39,11 @@ it.each([
   ['/loop', 'stopped after 10 redirects'],
 ])('fails after following %s', async (path, message) => {
   await expect(probe(path)).rejects.toThrow(message);
+});
+
+it('lets a hook succeed with any status, but not without a response or with tcpSocket', async () => {
+  const run = (handler: object) => runHook(target, { ...handler, timeoutSeconds: 60 });
+  await expect(run({ httpGet: { path: '/503', port: 80 } })).resolves.toBeUndefined();
+  await expect(run({ httpGet: { port: 81 } })).rejects.toThrow('connection refused');
+  await expect(run({ tcpSocket: { port: 80 } })).rejects.toThrow('invalid handler');
 });

@@ -31,7 +31,8 @@ export async function probeHttp(
   return status >= 300 ? `Probe terminated redirects, Response body: ${body}` : undefined;
 }
 
-async function followRedirects(
+/** Sends the request, and resolves to the last response, whatever its status. */
+export async function followRedirects(
   target: ProbeTarget,
   { path = '/', scheme = 'HTTP', port, host, httpHeaders = [] }: HTTPGetAction,
   deadline: AbortSignal,

@@ -3,7 +3,7 @@ import type { Probe } from 'course/kit';
 import type { RunningCommand } from '../pod/pod-process.ts';
 import { createDialer, type Dialer, type ProbeTarget } from './dialer.ts';
 import { probeGrpc } from './probe-grpc.ts';
-import { probeHttp } from './probe-http.ts';
+import { followRedirects, probeHttp } from './probe-http.ts';
 
 /**
  * Runs a probe against a container. Rejects with the kubelet's message if it fails or times out.
@@ -19,6 +19,18 @@ export async function runProbe(target: ProbeTarget, probe: Probe): Promise<strin
   else if (grpc) await probeGrpc(grpc.service ?? '', createDialer(target, grpc.port), timeoutMs);
   else throw new Error("the probe doesn't specify what to check");
   return undefined;
+}
+
+/**
+ * Runs a lifecycle hook. Unlike a probe, it succeeds with any HTTP status, and can't use `tcpSocket`.
+ * Upstream: kubernetes v1.34, pkg/kubelet/lifecycle/handlers.go.
+ */
+export async function runHook(target: ProbeTarget, hook: Probe): Promise<undefined> {
+  const timeoutMs = (hook.timeoutSeconds ?? 1) * 1000;
+  if (hook.exec) await probeExec(target, hook.exec.command ?? [], timeoutMs);
+  else if (hook.httpGet)
+    await followRedirects(target, hook.httpGet, AbortSignal.timeout(timeoutMs));
+  else throw new Error('invalid handler: a hook needs exec, httpGet or sleep');
 }
 
 async function probeTcp({ address, dial }: Dialer, timeoutMs: number): Promise<void> {

@@ -17,6 +17,12 @@ import type { ContainerFiles, Eviction, LoadedImageInfo, SharedFolders } from '.
 export const resizedSpecHash = 'resized';
 
 /**
+ * A container always gets at least this long to exit after its signal.
+ * Upstream: kuberuntime_container.go, killContainer.
+ */
+export const minGraceSeconds = 2;
+
+/**
  * The files and directories to mount into a container. Its environment variables are in the
  * Container itself, already resolved.
  */
@@ -80,9 +86,11 @@ export interface ContainerRuntime {
   /** Resizes a running container. A runtime without real containers doesn't implement this. */
   updateResources?(id: string, resources: ResourceRequirements): void;
   /**
-   * Asks a container to stop, and kills it after the grace period. Repeated calls have no effect.
+   * Runs a container's preStop hook, waits for the containers with the IDs in `after` to exit, and
+   * then signals it. All of that counts against the grace period, at the end of which the container
+   * is killed. A repeated call can only shorten the grace period.
    */
-  stopContainer(id: string, gracePeriodSeconds: number): void;
+  stopContainer(id: string, gracePeriodSeconds: number, after?: readonly string[]): void;
   /** Tears down a Pod's network. Its containers must already be stopped. */
   stopSandboxes(uid: string): void;
   /** Stops everything in a Pod and forgets it. */

@@ -205,6 +205,19 @@ describe('a Pod’s lifecycle', () => {
   });
 });
 
+it('makes a sidecar share the grace period, but gives it two seconds after its signal', () => {
+  const stubborn = { stopsAfterMs: 60_000 };
+  const initContainers = [{ name: 'proxy', restartPolicy: 'Always' }];
+  const node = new TestNode(
+    { initContainers, terminationGracePeriodSeconds: 5 },
+    { app: stubborn, proxy: stubborn },
+  );
+  node.advance(3);
+  node.cluster.server.delete('pods', 'default', 'web');
+  expect(node.advance(7).at(-1)).toBe('app has exited with code 137.');
+  expect(node.advance(1)).toEqual(['proxy has exited with code 137.']);
+});
+
 it('restarts a container immediately after its first exit', () => {
   const node = new TestNode({});
   node.advance(3);

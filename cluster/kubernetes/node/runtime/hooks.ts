@@ -1,11 +1,6 @@
-import type { MachineCommand } from '#kubernetes-logic';
-import type { Run, RunningHook } from './pod-record.ts';
+import { type MachineCommand, minGraceSeconds } from '#kubernetes-logic';
+import { isAlive, type Run, type RunningHook } from './pod-record.ts';
 
-/**
- * A container always gets at least this long to exit after its preStop hook.
- * Upstream: kuberuntime_container.go, killContainer.
- */
-const minGraceSeconds = 2;
 /** A real kubelet waits for a postStart hook for as long as the container runs. */
 const postStartTimeoutSeconds = 3600;
 
@@ -31,19 +26,27 @@ export function startHook(
   // `sleep` has been in the API since 1.29, but our types don't have it yet.
   const { sleep, ...probe } = handler as typeof handler & { sleep?: { seconds: number } };
   const durationSeconds = Math.min(timeoutSeconds, sleep?.seconds ?? timeoutSeconds);
-  const hook = { type, question: probeId, since: now, until: now + durationSeconds * 1000 };
+  const hook = { type, question: probeId, until: now + durationSeconds * 1000 };
   if (sleep) return { hook };
   const request = { probeId, container: id, probeType: type, probe: { ...probe, timeoutSeconds } };
   return { hook, command: { type: 'probe', ...request, ports: wishes?.ports } };
 }
 
-/** Returns the grace period that remains after a preStop hook, in seconds. */
-export function getRemainingGraceSeconds(
-  { since }: RunningHook,
-  graceSeconds: number,
+/**
+ * Returns the command that signals a stopping container, once its preStop hook has finished and its
+ * turn has come, or its grace period has run out. `runs` holds all of its Pod's runs.
+ */
+export function findDueSignal(
+  run: Run,
+  runs: readonly Run[],
   now: number,
-): number {
-  return Math.max(minGraceSeconds, graceSeconds - Math.floor((now - since) / 1000));
+): MachineCommand | undefined {
+  const { id, hook, pendingSignal, graceSeconds = 0 } = run;
+  if (!pendingSignal || !isAlive(run)) return undefined;
+  const secondsLeft = graceSeconds - Math.floor((now - pendingSignal.since) / 1000);
+  const hasTurn = !runs.some((other) => pendingSignal.after.includes(other.id) && isAlive(other));
+  if (secondsLeft > 0 && (hook || !hasTurn)) return undefined;
+  return { type: 'stop-container', id, gracePeriodSeconds: Math.max(minGraceSeconds, secondsLeft) };
 }
 
 /** Returns true for a sleep hook, for which reaching the deadline isn't a failure. */

@@ -32,8 +32,11 @@ export interface Run extends RuntimeContainer {
   readonly imageID?: string;
   /** The termination message. */
   readonly message?: string;
-  /** The container's lifecycle hooks, and the ports that they can refer to by name. */
-  readonly wishes?: Pick<Container, 'lifecycle' | 'ports'>;
+  /**
+   * The container's lifecycle hooks, the ports that they can refer to by name, and its grace period
+   * if postStart fails.
+   */
+  readonly wishes?: Pick<Container, 'lifecycle' | 'ports'> & { readonly graceSeconds?: number };
   /** The resolved environment at startup. Absent if the spec has only literal values. */
   readonly env?: Container['env'];
   /** The resources in effect. Missing from state saved by older versions. */
@@ -42,18 +45,18 @@ export interface Run extends RuntimeContainer {
   readonly resizeError?: string | undefined;
   /** The grace period. Set once the container has been told to stop. */
   readonly graceSeconds?: number;
+  /** Until its signal is sent: when the grace period began, and the runs that must exit first. */
+  readonly pendingSignal?:
+    | { readonly since: number; readonly after: readonly string[] }
+    | undefined;
   /** The hook that's currently running. */
   readonly hook?: RunningHook | undefined;
 }
 
-/**
- * A hook in progress. `question` is its request id, `since` its start time and `until` its
- * deadline.
- */
+/** A hook in progress. `question` is its request id, and `until` its deadline. */
 export interface RunningHook {
   readonly type: HookType;
   readonly question: string;
-  readonly since: number;
   readonly until: number;
 }
 
@@ -133,7 +136,7 @@ export function afterReboot(record: PodRecord, finishedAt: number): PodRecord {
   return {
     ...record,
     runs: record.runs
-      .filter(({ state }) => state !== 'Created')
+      .filter(({ state, startedAt }) => state !== 'Created' || startedAt !== undefined)
       .map((run) => (isAlive(run) ? { ...run, ...lost, hook: undefined } : run)),
     sandboxes: closeSandboxes(record),
   };

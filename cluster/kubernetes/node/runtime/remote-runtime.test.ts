@@ -66,10 +66,13 @@ it('drops a container whose image is missing, and reports the reason', () => {
 it('sends a second stop command only to shorten the grace period', () => {
   const { runtime, run } = startWeb();
   runtime.takeCommands();
-  for (const seconds of [30, 30, 60, 0]) runtime.stopContainer(run.id, seconds);
-  expect(runtime.takeCommands()).toEqual([
+  const commands = [30, 30, 60, 0].flatMap((seconds) => {
+    runtime.stopContainer(run.id, seconds);
+    return runtime.takeCommands();
+  });
+  expect(commands).toEqual([
     { type: 'stop-container', id: run.id, gracePeriodSeconds: 30 },
-    { type: 'stop-container', id: run.id, gracePeriodSeconds: 0 },
+    { type: 'stop-container', id: run.id, gracePeriodSeconds: 2 },
   ]);
 });
 
@@ -137,6 +140,15 @@ it("keeps counting an init container's restarts through reboots", () => {
   }
 });
 
+it('counts a run whose postStart hook was cut short by a reboot', () => {
+  const { runtime, web } = startWeb();
+  const container = { name: 'slow', lifecycle: { postStart: { exec: { command: ['hang'] } } } };
+  const { id } = runtime.startContainer(web, container);
+  runtime.handleEvents([{ type: 'started', id, at: 2000 }]);
+  runtime.reboot();
+  expect(runtime.startContainer(web, container).restartCount).toBe(1);
+});
+
 it('runs the preStop hook before stopping, and deducts its time from the grace period', () => {
   const runtime = startRuntime();
   const web = podOf('web');
@@ -157,7 +169,7 @@ it('runs the preStop hook before stopping, and deducts its time from the grace p
   expect(runtime.takeCommands()).toEqual([{ type: 'stop-container', id, gracePeriodSeconds: 20 }]);
 });
 
-it('abandons a preStop hook when the grace period expires or is shortened', () => {
+it('abandons a preStop hook when the grace period expires or is shortened to 0', () => {
   const runtime = startRuntime();
   const web = podOf('web');
   runtime.runSandbox(web, 0);
@@ -170,7 +182,7 @@ it('abandons a preStop hook when the grace period expires or is shortened', () =
   runtime.takeCommands();
   runtime.stopContainer(hurried, 0);
   expect(runtime.takeCommands()).toEqual([
-    { type: 'stop-container', id: hurried, gracePeriodSeconds: 0 },
+    { type: 'stop-container', id: hurried, gracePeriodSeconds: 2 },
   ]);
   clock.advance(5000);
   expect(startRuntime(runtime.save(), 3).takeCommands()).toEqual([

@@ -21,7 +21,7 @@ import type {
 } from '#kubernetes-logic';
 import { NotAnsweredYet, type PodEvent, type ProbeResponse, podEvents } from '#kubernetes-logic';
 import { nextAddress } from './address-pool.ts';
-import { getRemainingGraceSeconds, isSleepHook, startHook } from './hooks.ts';
+import { findDueSignal, isSleepHook, startHook } from './hooks.ts';
 import { PendingProbes } from './pending-probes.ts';
 import {
   afterReboot,
@@ -80,6 +80,7 @@ export class RemoteRuntime implements ContainerRuntime {
   /** Returns and clears the commands for the machine, in execution order. */
   takeCommands(): MachineCommand[] {
     this.#finishExpiredHooks();
+    this.#sendDueSignals();
     const commands = this.#commands;
     this.#commands = [];
     return commands;
@@ -153,6 +154,7 @@ export class RemoteRuntime implements ContainerRuntime {
   ): RuntimeContainer {
     const record = this.#state.getOrEmpty(pod);
     const { name, lifecycle, ports } = container;
+    const graceSeconds = pod.spec?.terminationGracePeriodSeconds;
     const previous = record.runs.find((run) => run.name === name);
     const lastCount = previous?.restartCount ?? record.restartCounts?.[name];
     const restartCount = typeof lastCount === 'number' ? lastCount + 1 : 0;
@@ -168,7 +170,7 @@ export class RemoteRuntime implements ContainerRuntime {
       ...(loadedImage && { loadedImage }),
       resources: container.resources ?? {},
       ...(hasVariableSources(pod, name) && { env: container.env }),
-      ...(lifecycle && { wishes: { lifecycle, ports } }),
+      ...(lifecycle && { wishes: { lifecycle, ports, graceSeconds } }),
       ...(pod.spec?.ephemeralContainers?.some((each) => each.name === name) && { isGuest: true }),
     };
     const others = record.runs.filter((each) => each.name !== name);
@@ -207,16 +209,17 @@ export class RemoteRuntime implements ContainerRuntime {
     return failures.find((each) => each.id === id)?.message;
   }
 
-  stopContainer(id: string, gracePeriodSeconds: number): void {
+  stopContainer(id: string, gracePeriodSeconds: number, after: readonly string[] = []): void {
     const run = this.#state.findRun((each) => each.id === id)?.run;
     if (!run || !isAlive(run)) return;
     const isStopping = run.graceSeconds !== undefined;
-    // A repeated stop can only shorten the grace period.
     if (isStopping && run.graceSeconds <= gracePeriodSeconds) return;
-    this.#state.updateRun(id, { graceSeconds: gracePeriodSeconds, hook: undefined });
-    const canRunPreStop = !isStopping && run.startedAt !== undefined && !run.hook;
-    if (!canRunPreStop || !this.#startHook(run, 'preStop', gracePeriodSeconds))
-      this.#commands.push({ type: 'stop-container', id, gracePeriodSeconds });
+    const pendingSignal = { since: this.#options.clock.now(), after };
+    this.#state.updateRun(id, { graceSeconds: gracePeriodSeconds, pendingSignal });
+    if (isStopping || run.startedAt === undefined) return;
+    // Abandon any postStart hook, so that one that hangs can't keep the Pod from being deleted.
+    this.#state.updateRun(id, { hook: undefined });
+    this.#startHook(run, 'preStop', gracePeriodSeconds);
   }
 
   stopSandboxes(uid: string): void {
@@ -306,25 +309,30 @@ export class RemoteRuntime implements ContainerRuntime {
     }
   }
 
+  #sendDueSignals(): void {
+    for (const { runs } of this.#state.pods) {
+      for (const run of runs) {
+        const command = findDueSignal(run, runs, this.#options.clock.now());
+        if (!command) continue;
+        this.#state.updateRun(run.id, { hook: undefined, pendingSignal: undefined });
+        this.#commands.push(command);
+      }
+    }
+  }
+
   /**
    * Finishes a hook. A failed postStart hook stops the container, which never counts as running.
    * After a preStop hook, the container is stopped regardless of the result.
    */
   #finishHook(run: Run, hook: RunningHook, failure: string | undefined): void {
-    const { id, graceSeconds = 30 } = run;
+    const { id, wishes } = run;
     this.#state.updateRun(id, { hook: undefined });
     if (failure !== undefined) this.#addEvents(run, podEvents.hookFailed(hook.type));
-    if (hook.type === 'preStop') {
-      const gracePeriodSeconds = getRemainingGraceSeconds(
-        hook,
-        graceSeconds,
-        this.#options.clock.now(),
-      );
-      this.#commands.push({ type: 'stop-container', id, gracePeriodSeconds });
-    } else if (failure === undefined) this.#state.updateRun(id, { state: 'Running' });
+    if (hook.type === 'preStop') return;
+    if (failure === undefined) this.#state.updateRun(id, { state: 'Running' });
     else {
       this.#state.updateRun(id, { message: `PostStartHook failed: ${failure}` });
-      this.stopContainer(id, graceSeconds);
+      this.stopContainer(id, wishes?.graceSeconds ?? 30);
     }
   }
 

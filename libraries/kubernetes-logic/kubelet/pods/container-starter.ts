@@ -33,7 +33,7 @@ export class ContainerStarter {
   /** The images that the machine has, but has rejected because of `runAsNonRoot`. */
   readonly #rootImages = new Set<string | undefined>();
   readonly #nodeOptions: NodeOptions;
-  /** The names of the containers that are still `Created`, by run ID. */
+  /** The names of the containers whose process hasn't started yet, by run ID. */
   #starting = new Map<string, string>();
   /** The error from the last attempt to set up the volumes and devices, and when to retry. */
   #setupError: { readonly message: string; readonly until: number } | undefined;
@@ -80,7 +80,10 @@ export class ContainerStarter {
    */
   takeStartEvents(pod: Stored<Pod>, now: number): KubeletEvent[] {
     const { containers } = this.#runtime.podStatus(pod.metadata.uid);
-    const created = containers.filter(({ state }) => state === 'Created');
+    // A container stays `Created` during its postStart hook, but its Events come before the hook's.
+    const created = containers.filter(
+      ({ state, startedAt }) => state === 'Created' && startedAt === undefined,
+    );
     const wasStarting = this.#starting;
     this.#starting = new Map(created.map(({ id, name }) => [id, name]));
     return [...wasStarting]
@@ -223,7 +226,8 @@ export class ContainerStarter {
   }
 }
 
-function findContainer({ spec }: Pod, name: string): Container | undefined {
+/** Finds a regular or init container by name. */
+export function findContainer({ spec }: Pod, name: string): Container | undefined {
   const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
   return containers.find((each) => each.name === name);
 }

@@ -1,14 +1,14 @@
-import type { Pod, PodActions, ProbeResults, Stored } from 'course/kit';
+import type { KillReason, Pod, PodActions, Probe, ProbeResults, Stored } from 'course/kit';
 import { t } from '../../../../text/messages.ts';
 import { type ContainerRuntime, resizedSpecHash } from '../container-runtime.ts';
 import { type KubeletEvent, kubeletEvents } from '../kubelet-event.ts';
 import type { PodActionsPart } from '../kubelet-parts.ts';
-import type { ContainerStarter } from './container-starter.ts';
+import { type ContainerStarter, findContainer } from './container-starter.ts';
 
 /**
  * Asks `computePodActions` what to stop and start in a Pod, and applies that to the runtime, like
  * SyncPod and SyncTerminatingPod in a real kubelet. It never blocks: if containers are still
- * stopping, it saves the actions and resumes them in a later `sync`.
+ * stopping or a postStart hook is running, it saves the remaining work for a later `sync`.
  */
 export class PodSync {
   readonly #runtime: ContainerRuntime;
@@ -16,6 +16,8 @@ export class PodSync {
   readonly #starter: ContainerStarter;
   /** Actions that are on hold until the containers being stopped have exited. */
   #pendingActions: PodActions | undefined;
+  /** The names of the containers that are waiting for an earlier one's postStart hook. */
+  #pendingStarts: readonly string[] = [];
   #isTerminating = false;
   /** The IDs of the containers already known to have exited. */
   #exitedIds: ReadonlySet<string> | undefined;
@@ -48,12 +50,14 @@ export class PodSync {
 
   /**
    * Stops containers, creates a sandbox and starts containers, in that order. As in a real kubelet,
-   * a slow stop delays the rest.
+   * a slow stop or a slow postStart hook delays the rest.
    */
   sync(pod: Stored<Pod>, results: ProbeResults, now: number): KubeletEvent[] {
     const { uid } = pod.metadata;
     const isNewPlan = this.#pendingActions === undefined;
     if (isNewPlan && this.#starter.isStarting(pod)) return [];
+    if (this.#pendingStarts.length > 0)
+      return [...this.#start(pod, this.#pendingStarts, now), ...this.sync(pod, results, now)];
     const actions =
       this.#pendingActions ??
       this.#part.computePodActions(pod, this.#runtime.podStatus(uid), results);
@@ -70,7 +74,7 @@ export class PodSync {
       const { attempt, ip } = this.#runtime.runSandbox(pod, actions.attempt);
       events.push(kubeletEvents.sandboxCreated(attempt, ip));
     }
-    return [...events, ...actions.start.flatMap((name) => this.#starter.start(pod, name, now))];
+    return [...events, ...this.#start(pod, actions.start, now)];
   }
 
   /** Stops all running containers, and then the sandbox. */
@@ -81,6 +85,20 @@ export class PodSync {
     this.#isTerminating = true;
     if (!this.#stopAll(pod)) this.#runtime.stopSandboxes(pod.metadata.uid);
     return [...events, ...this.takeExitEvents(pod)];
+  }
+
+  /** Starts containers in order. Those after one with a postStart hook are saved for later. */
+  #start(pod: Stored<Pod>, names: readonly string[], now: number): KubeletEvent[] {
+    const events: KubeletEvent[] = [];
+    this.#pendingStarts = [];
+    for (const [index, name] of names.entries()) {
+      events.push(...this.#starter.start(pod, name, now));
+      if (findContainer(pod, name)?.lifecycle?.postStart && this.#starter.isStarting(pod)) {
+        this.#pendingStarts = names.slice(index + 1);
+        break;
+      }
+    }
+    return events;
   }
 
   /** Returns events for what is about to be stopped, and why. */
@@ -105,24 +123,34 @@ export class PodSync {
   }
 
   /**
-   * Stops the regular containers, then the sidecars in reverse order. Returns true while any is
-   * still running.
+   * Asks all containers to stop, so that their preStop hooks and grace periods begin together. A
+   * sidecar's signal waits for the regular containers and the later sidecars. Returns true while any
+   * is still running.
+   * Upstream: kubernetes v1.34, pkg/kubelet/kuberuntime/kuberuntime_termination_order.go.
    */
   #stopAll(pod: Stored<Pod>): boolean {
     const { containers = [], initContainers = [] } = pod.spec ?? {};
-    const groups = [containers, ...initContainers.toReversed().map((each) => [each])];
-    return groups.some((group) => {
-      const names = group.map(({ name }) => name);
-      return this.#stop(
-        pod,
-        this.#running(pod).filter(({ name }) => names.includes(name)),
-      );
-    });
+    const running = this.#running(pod);
+    const earlierIds: string[] = [];
+    for (const container of [...containers, ...initContainers.toReversed()]) {
+      const id = running.find(({ name }) => name === container.name)?.id;
+      if (id === undefined) continue;
+      const isInit = initContainers.includes(container);
+      const isSidecar = isInit && container.restartPolicy === 'Always';
+      this.#runtime.stopContainer(id, getGracePeriodSeconds(pod), isSidecar ? [...earlierIds] : []);
+      if (isSidecar || !isInit) earlierIds.push(id);
+    }
+    return this.isRunning(pod);
   }
 
   /** Asks these containers to stop. Returns true while any is still running. */
-  #stop(pod: Stored<Pod>, targets: readonly { readonly id: string }[]): boolean {
-    for (const { id } of targets) this.#runtime.stopContainer(id, getGracePeriodSeconds(pod));
+  #stop(pod: Stored<Pod>, targets: PodActions['kill']): boolean {
+    for (const { id, name } of this.#running(pod)) {
+      const target = targets.find((each) => each.id === id);
+      if (!target) continue;
+      const override = findFailedProbe(pod, name, target.reason)?.terminationGracePeriodSeconds;
+      this.#runtime.stopContainer(id, override ?? getGracePeriodSeconds(pod));
+    }
     return this.#running(pod).some(({ id }) => targets.some((each) => each.id === id));
   }
 
@@ -131,6 +159,12 @@ export class PodSync {
       .podStatus(metadata.uid)
       .containers.filter(({ state }) => state === 'Running' || state === 'Created');
   }
+}
+
+function findFailedProbe(pod: Pod, name: string, reason: KillReason): Probe | undefined {
+  const container = findContainer(pod, name);
+  if (reason === 'LivenessProbe') return container?.livenessProbe;
+  return reason === 'StartupProbe' ? container?.startupProbe : undefined;
 }
 
 function getGracePeriodSeconds({ metadata, spec }: Stored<Pod>): number {
