@@ -168,7 +168,14 @@ export async function setGpus(cluster: RunningCluster, count: number): Promise<v
 
 /** Returns a handle to the temporary cluster for goals, whether or not it exists yet. */
 export async function getThrowawayCluster(workspace: string): Promise<ThrowawayCluster> {
-  return new (await import('./daemon/throwaway-cluster.ts')).ThrowawayCluster(workspace);
+  const throwaway = new (await import('./daemon/throwaway-cluster.ts')).ThrowawayCluster(workspace);
+  (await import('./daemon/migrate-goals.ts')).migrateThrowawayGoal(throwaway.root);
+  return throwaway;
+}
+
+/** Gives an attempt from 0.12.0 on the learner's own cluster its record, if that cluster is running. */
+export async function migrateOwnClusterGoal(controller: GoalController): Promise<void> {
+  return (await import('./daemon/migrate-goals.ts')).migrateOwnClusterGoal(controller);
 }
 
 /**

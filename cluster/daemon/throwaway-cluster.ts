@@ -10,7 +10,7 @@ import { isAbandoned, isDisposable } from './is-abandoned.ts';
 import { isAlive } from './is-alive.ts';
 import { findCluster } from './running-cluster.ts';
 import { hasStageCopy, restoreStageCopy, saveStageCopy } from './stage-copy.ts';
-import { openStageFiles, readPassTime } from './stage-files.ts';
+import { readPassTime } from './stage-files.ts';
 import { startInBackground } from './start-cluster.ts';
 import { type StoppedCluster, stopCluster } from './stop-cluster.ts';
 import {
@@ -36,7 +36,6 @@ export class ThrowawayCluster {
     this.root = getThrowawayRoot(workspace);
     this.kubeconfig = new ClusterFolder(this.root).kubeconfig;
     this.link = getThrowawayLink(this.root);
-    this.#migrate();
   }
 
   /** The goal that the cluster was created for, even if it isn't running. */
@@ -158,17 +157,5 @@ export class ThrowawayCluster {
   #update(changes: ThrowawayInfo): void {
     const info = readThrowawayInfo(this.root);
     if (info) writeThrowawayInfo(this.root, { ...info, ...changes });
-  }
-
-  /** Up to 0.12.0, the metadata said what the record says now, and one-stage goals had no record. */
-  #migrate(): void {
-    const info: (ThrowawayInfo & { isResumable?: boolean; rollsBackTo?: number }) | undefined =
-      readThrowawayInfo(this.root);
-    if (!info?.goal || !info.isResumable || info.lifetime) return;
-    const { goal, rollsBackTo } = info;
-    const store = openStageFiles(this.root);
-    if (rollsBackTo) store.write('stage', { goal, index: rollsBackTo - 1, state: 'restoring' });
-    if (!store.read('stage')) store.write('stage', { goal, index: 0, state: 'open' });
-    this.#update({ lifetime: 'saved' });
   }
 }

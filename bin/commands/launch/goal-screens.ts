@@ -1,6 +1,7 @@
 import {
   canProceed,
   type Goal,
+  migrateOwnClusterGoal,
   requireUnix,
   SetupFailedWithOwnParts,
 } from '../../../cluster/index.ts';
@@ -51,6 +52,7 @@ export class GoalScreens {
 
   async find(goal: Goal): Promise<GoalView> {
     const live = await this.#open(goal);
+    await withGoalErrors(migrateOwnClusterGoal(live));
     const record = await withGoalErrors(live.find());
     const advisor = new FileAdvisor(live, {
       withReferences: () => t('press `{key}`', { key: 'C' }),
@@ -123,6 +125,7 @@ export class GoalScreens {
     for (const other of await Promise.all(this.#goals.values())) await other.interrupt();
     if (!live.host.throwaway && !(await live.host.isRunning()))
       await withGoalErrors(this.startCluster());
+    await withGoalErrors(migrateOwnClusterGoal(live));
     const entry = await chooseEntry(live, {
       workspace: this.workspace,
       restart: request === 'restart' || request === 'replace',

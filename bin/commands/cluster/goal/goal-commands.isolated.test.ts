@@ -233,6 +233,13 @@ describe('an attempt from 0.12.0', () => {
     expect(await learner.run('screen plain')).toContain('The data is damaged.');
   });
 
+  it('gets no record from being looked up', async () => {
+    const { workspace, open } = await start('goal plain --no-wait');
+    openStageFiles(workspace).clear();
+    await (await open('plain')).find();
+    expect(openStageFiles(workspace).read('stage')).toBeUndefined();
+  });
+
   it('is started afresh if it has only its label, and was reached', async () => {
     const { learner, workspace } = await start('goal plain --no-wait', 'fix-and-check plain');
     openStageFiles(workspace).clear();

@@ -3,6 +3,7 @@ import {
   findCluster,
   type Goal,
   getThrowawayCluster,
+  migrateOwnClusterGoal,
   openStageFiles,
   readGoals,
 } from '../../../../cluster/index.ts';
@@ -84,6 +85,7 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   const live = await openGoal(selected, options);
   if (options.hint) return showHint(live);
   if (options.check && !selected.throwaway) await removeFinishedThrowaway(options);
+  await withGoalErrors(migrateOwnClusterGoal(live));
   if (!options.check && !(await enter(live, options))) return exitCode.notPassed;
   if (!options.check && options.wait === false) return exitCode.success;
   const isReached = await (options.check ? checkGoal(live, options) : trackGoal(live));

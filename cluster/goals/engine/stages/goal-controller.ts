@@ -68,15 +68,11 @@ export class GoalController<Host extends GoalHost = GoalHost> {
   async find(): Promise<GoalRecord | undefined> {
     const { host } = this;
     const record = this.read();
-    if (record?.state === 'starting') return undefined;
+    if (!record || record.state === 'starting') return undefined;
     if (!(await host.isRunning())) return endsOnQuit(host.lifetime, record) ? undefined : record;
     // A throwaway cluster may be too broken to respond.
     if (host.lifetime !== 'own-cluster') return record;
-    if (!(await isGoalSetUp(host.cluster))) return undefined;
-    // Up to 0.12.0, a goal with one stage had only its label.
-    const state = host.wasReached() ? 'over' : 'open';
-    if (!record) host.store.write('stage', { goal: this.goal.name, index: 0, state });
-    return this.read();
+    return (await isGoalSetUp(host.cluster)) ? this.read() : undefined;
   }
 
   /** Does what the learner asked for, even if a process is at work, and resolves when that's done. */
