@@ -1,5 +1,11 @@
 /** The CLI's exit codes. */
-export const exitCode = { success: 0, notPassed: 1, usage: 2, internalError: 70 } as const;
+export const exitCode = {
+  success: 0,
+  notPassed: 1,
+  usage: 2,
+  internalError: 70,
+  cancelled: 130,
+} as const;
 
 export type ExitCode = (typeof exitCode)[keyof typeof exitCode];
 

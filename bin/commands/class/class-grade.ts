@@ -108,9 +108,8 @@ async function gradeClass(
   const notes = [...enrolled.notes, ...course.listTimeWarnings(grades)];
   const findings = { ...enrolled, notes, noSubmission, questions: grades.questions };
   const needsAttention = printFindings(findings, options.out, listSettled(grades));
-  return finished && !needsAttention && !hasUngraded(grades)
-    ? exitCode.success
-    : exitCode.notPassed;
+  if (!finished) return exitCode.cancelled;
+  return needsAttention || hasUngraded(grades) ? exitCode.notPassed : exitCode.success;
 }
 
 function printShortfalls(shortfalls: readonly string[]): void {

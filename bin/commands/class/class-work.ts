@@ -43,7 +43,8 @@ export async function classWork(options: ClassWorkOptions): Promise<ExitCode> {
   progress.end();
   printText(`${describeOutcome(graded, isDone, rejected.length > 0)}\n`);
   // A job scheduler restarts only the workers that exit with a failure.
-  return isDone && rejected.length === 0 ? exitCode.success : exitCode.notPassed;
+  if (!isDone) return exitCode.cancelled;
+  return rejected.length === 0 ? exitCode.success : exitCode.notPassed;
 }
 
 function describeOutcome(graded: number, isDone: boolean, hasRejectedJobs: boolean): string {

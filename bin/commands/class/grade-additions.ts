@@ -21,7 +21,7 @@ export async function gradeAdditions(
   await requireGrader(options.sandbox);
   const { assignment, ids, notes } = await course.enrollAdditions(add, mergedCopy);
   if (!(await gradeSubmissions(course, assignment, { ...options, retry: false })))
-    return exitCode.notPassed;
+    return exitCode.cancelled;
   await printGradeChanges(course, false);
   const all = await course.gradebook();
   const own = {

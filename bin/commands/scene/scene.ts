@@ -77,6 +77,7 @@ async function printScene(
     picture = event.picture ?? picture;
     isOk = event.kind === 'end' && event.ok;
   }
+  if (!isOk) signal.throwIfAborted();
   return isOk;
 }
 

@@ -88,8 +88,8 @@ export async function gradeWithWorkers(
 }
 
 /**
- * Checks whether grading ran to completion. Broken submissions and an interruption both exit with
- * code 1, so only the output can tell them apart.
+ * Checks whether grading ran to completion. Broken submissions also cause a nonzero exit code, so it
+ * looks at the output.
  */
 function isFinished(exit: ExitResult | undefined): exit is ExitResult {
   return exit !== undefined && /Class report: .*\n/.test(exit.out);

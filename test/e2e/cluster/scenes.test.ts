@@ -72,7 +72,8 @@ async function interrupt(signal: NodeJS.Signals): Promise<string> {
     out += text;
     if (out.includes('"call"') && !child.killed) child.kill(signal);
   });
-  await once(child, 'close');
+  const [code] = await once(child, 'close');
+  if (signal === 'SIGINT') expect(code).toBe(130);
   return out;
 }
 

@@ -66,6 +66,19 @@ it("stops setting up the stage that it's continuing with when the learner presse
   expect(store.read('stage')).toMatchObject({ index: 0, state: 'passed' });
 });
 
+it.each(['goal own-stages --check', 'goal own-stages --restart'])(
+  'ends `%s` with the cancellation when the learner presses Ctrl+C',
+  async (command) => {
+    const learner = createLearner();
+    await learner.run('goal own-stages --no-wait');
+    await learner.run('fix');
+    const started = stallSetup(command.endsWith('--check') ? 1 : 0);
+    const cancelled = expect(learner.run(command)).rejects.toThrow('aborted');
+    await started;
+    await Promise.all([learner.run('ctrl-c'), cancelled]);
+  },
+);
+
 it.each(['stdin', 'stdout'] as const)('asks no questions if %s is a pipe', (stream) => {
   process.stdin.isTTY = stream !== 'stdin';
   process.stdout.isTTY = stream !== 'stdout';

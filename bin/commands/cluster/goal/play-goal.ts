@@ -44,7 +44,9 @@ import {
 export async function showTask(live: LiveGoal, entry: Entry, isWatching: boolean): Promise<void> {
   const onProgress = (text: string) => print(renderMarkdown(text));
   await withInterrupt(async (signal) => {
-    await enterGoal(live, entry, { signal, onProgress });
+    await enterGoal(live, entry, { signal, onProgress }).catch((error: Error) => {
+      throw signal.aborted ? signal.reason : error;
+    });
     while (!signal.aborted && isDue(live.read())) {
       await live.check();
       await live.host.cluster.connection.pause();
@@ -113,9 +115,11 @@ export async function checkGoal(live: LiveGoal, options: ClusterOptions): Promis
   const printer = createStatusPrinter(live);
   const previous = live.read();
   const status = hasStages(live.goal)
-    ? await withInterrupt((signal) =>
-        checkOnRequest(live, printer.printStatus, waitForAbort(signal)),
-      )
+    ? await withInterrupt(async (signal) => {
+        const latest = await checkOnRequest(live, printer.printStatus, waitForAbort(signal));
+        if (latest.state !== 'over') signal.throwIfAborted();
+        return latest;
+      })
     : await checkOnRequest(live, printer.printStatus);
   if (status.state === 'over') return true;
   if (hasStages(live.goal) && !isBetweenStages(status))

@@ -207,7 +207,7 @@ const clusterCommands: readonly Row[] = [
     check: async (home) => expect(await home.listNamespaces()).toContain('bakery'),
   },
   { command: 'cluster goal town-hall', when: 'Not yet', isPrompt: true, code: 1 },
-  { command: 'cluster goal bookshop --references', when: hasDaemon, code: 2 },
+  { command: 'cluster goal bookshop --references', when: hasDaemon, code: 130 },
   {
     command: 'cluster goal bookshop --check',
     isNightly: true,
@@ -220,7 +220,7 @@ const clusterCommands: readonly Row[] = [
         .toMatch(/ready\s+for\s+the\s+test/);
     },
     when: 'Watching the shop',
-    code: 1,
+    code: 130,
     check: async (home) => expect((await home.api!.get(bookshopJobs)).items).toEqual([]),
   },
   {
@@ -274,7 +274,7 @@ const clusterCommands: readonly Row[] = [
 ];
 
 const classCommands: readonly Row[] = [
-  { command: gradeClass, setUp: writeClass, when: 'of 300 graded' },
+  { command: gradeClass, setUp: writeClass, when: 'of 300 graded', code: 130 },
   {
     command: `${gradeClass} --dry-run`,
     setUp: (home) => writeClass(home, 1000),
