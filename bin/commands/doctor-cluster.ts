@@ -36,11 +36,17 @@ export async function checkPods(): Promise<DoctorFinding> {
     return {
       name,
       state: 'bad',
-      found: `a Pod failed to start: ${failure}`,
+      found: isExecFailure(failure)
+        ? `a Pod started, but ${failure}`
+        : `a Pod failed to start: ${failure}`,
       advice: suggestFix(failure),
     };
   const found = `a Pod started and responded. ${isolation.description}`;
   return { name, state: isolation.isAvailable ? 'good' : 'note', found, advice: isolation.advice };
+}
+
+function isExecFailure(failure: string): boolean {
+  return failure.startsWith('exec failed');
 }
 
 function suggestFix(failure: string): string {
@@ -48,6 +54,8 @@ function suggestFix(failure: string): string {
     return 'give Pods a writable directory: export XDG_STATE_HOME="$(mktemp -d)"';
   if (/EAGAIN|ENOMEM|EMFILE|did not respond/.test(failure))
     return 'close other programs, and check your resource limits: ulimit -a';
+  if (isExecFailure(failure))
+    return "if this is a container, allow the setns system call in its seccomp profile, as the dev container's does";
   return 'use a Node build from https://nodejs.org, which depends on few system files: nvm install --lts';
 }
 

@@ -11,10 +11,11 @@ const node = 'trial';
 const sandbox = 'trial';
 const container = { name: 'web', image: 'web' };
 const pod = { namespace: 'default', name: 'trial', uid: 'trial' };
+const at = { node, namespace: pod.namespace, pod: pod.name, uid: pod.uid, container: 'web' };
 
 /**
- * Smoke-tests the runtime by starting a web server Pod under `folder` and requesting a page.
- * Returns a description of the failure, or undefined on success.
+ * Smoke-tests the runtime by starting a web server Pod under `folder`, requesting a page and
+ * running a command in it. Returns a description of the failure, or undefined on success.
  */
 export async function tryPod(folder: string): Promise<string | undefined> {
   const network = new PodNetwork(() => Promise.reject(new Error('there is no Service')));
@@ -48,7 +49,7 @@ async function runServer(machine: Machine, isDone: () => boolean): Promise<strin
   // On a busy host, the server may be reported as started before it listens.
   while (!isDone()) {
     const connection = await machine.dialPort(pod.uid, 80).catch(() => undefined);
-    if (connection) return requestPage(connection);
+    if (connection) return (await requestPage(connection)) ?? tryExec(machine);
     if (machine.takeEvents().length > 0) break;
     await pause(100);
   }
@@ -61,8 +62,23 @@ async function requestPage(connection: Duplex): Promise<string | undefined> {
   return status?.includes(' 200 ') ? undefined : `its web server responded with "${status}"`;
 }
 
+/** An exec joins a container's namespaces, which a host may forbid even though it can create them. */
+async function tryExec(machine: Machine): Promise<string | undefined> {
+  const streams = { stdin: false, stdout: true, stderr: true, tty: false };
+  try {
+    const exec = await machine.openTerminal({ to: 'exec', at, command: ['true'], ...streams });
+    const [exitCode, errors] = await Promise.all([
+      exec.exitCode,
+      text(exec.stderr),
+      text(exec.stdout),
+    ]);
+    return exitCode === 0 ? undefined : `exec failed: ${errors.trim() || `exit code ${exitCode}`}`;
+  } catch (error) {
+    return `exec failed: ${(error as Error).message}`;
+  }
+}
+
 async function readLog(machine: Machine): Promise<string> {
-  const at = { node, namespace: pod.namespace, pod: pod.name, uid: pod.uid, container: 'web' };
   const logOptions = { follow: false, previous: false, timestamps: false };
   return (await text(await machine.readLog({ to: 'log', at, ...logOptions }))).trim();
 }

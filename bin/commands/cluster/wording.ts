@@ -14,7 +14,7 @@ export function formatClusterStarted(
   { isolation, failure }: PodReport,
 ): string {
   if (failure)
-    return `${t("Your cluster started, but Pods can't start on this computer: {failure}\nTo find out how to fix this, run: npx course doctor", { failure })}\n`;
+    return `${t("Your cluster started, but Pods don't work on this computer: {failure}\nTo find out how to fix this, run: npx course doctor", { failure })}\n`;
   const learnerPartCount = parts.filter((part) => part.own).length;
   const partsSummary =
     learnerPartCount === 0
