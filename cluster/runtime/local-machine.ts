@@ -8,7 +8,6 @@ import {
   mountFailurePrefix,
   type PodSandboxConfig,
 } from '#kubernetes-logic';
-import { builtFile } from '../../grader/hosting.ts';
 import { removeTree } from '../../platform/index.ts';
 import type {
   ContainerLocation,
@@ -23,6 +22,7 @@ import { findIsolation } from './isolation/find-isolation.ts';
 import { canMountHostFolders } from './isolation/host-folders.ts';
 import { isolatedHome } from './isolation/pod-command.ts';
 import { createHostEnvironment, createIsolatedEnvironment } from './isolation/pod-environment.ts';
+import { PodPrograms } from './isolation/pod-programs.ts';
 import { LogFolder } from './log/log-folder.ts';
 import { readLog } from './log/read-log.ts';
 import type { Machine, TerminalProcess, Usage } from './machine.ts';
@@ -100,7 +100,7 @@ class LocalMachine implements Machine {
   readonly #diskMonitor: DiskMonitor;
   readonly #images: ClusterImages | undefined;
   readonly #logBytes: number;
-  readonly #program = builtFile('pod.cjs');
+  readonly #programs: PodPrograms;
   readonly #pods = new Map<string, LocalPod>();
   /** Sandboxes that failed to start, by Pod UID. */
   readonly #failedSandboxes = new Map<string, CommandOf<'run-sandbox'>>();
@@ -120,6 +120,7 @@ class LocalMachine implements Machine {
       logBytes = 100_000_000,
     } = options;
     this.#folder = join(folder, node);
+    this.#programs = new PodPrograms(this.#folder);
     this.#isolated = isolated;
     this.#mayStart = isolated ? undefined : options.mayStart;
     this.#address = options.address;
@@ -219,6 +220,7 @@ class LocalMachine implements Machine {
       target: getVolumePath({ home: this.#isolated ? isolatedHome : home }, name),
     }));
     if (!this.#isolated) linkEmptyDirs(volumes);
+    const programs = this.#programs.install();
     const next = new LocalPod({
       sandbox,
       pod,
@@ -231,14 +233,10 @@ class LocalMachine implements Machine {
         if (!this.#isShuttingDown) this.#emptyDirs.removePod(pod.uid);
       },
       isolated: this.#isolated,
-      program: this.#program,
+      program: programs.program,
       environment: this.#isolated
         ? createIsolatedEnvironment(hostname, { disk, volumes, images })
-        : createHostEnvironment(
-            hostname,
-            { home, ...(disk && { disk: disk.folder }) },
-            this.#program,
-          ),
+        : createHostEnvironment(hostname, { home, ...(disk && { disk: disk.folder }) }, programs),
       images: this.#images,
       mayStart: this.#mayStart,
       logs: this.#logs,

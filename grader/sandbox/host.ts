@@ -8,6 +8,7 @@ import { basename, delimiter, dirname } from 'node:path';
 const firstUid = 60600;
 const uidCount = 500;
 let uidCounter = process.pid;
+let hasPersistentUid: boolean | undefined;
 
 /**
  * Returns the uid and gid for the next sandbox: an unprivileged one if we are root and it can run
@@ -22,7 +23,9 @@ export function nextSandboxUid(): number | null {
  * files.
  */
 export function getPersistentUid(): number | null {
-  return isRoot() && isNodeWorldExecutable() ? firstUid - 1 : null;
+  // An upgrade may remove Node while a cluster is running.
+  hasPersistentUid ??= isRoot() && isNodeWorldExecutable();
+  return hasPersistentUid ? firstUid - 1 : null;
 }
 
 export function isRoot(): boolean {

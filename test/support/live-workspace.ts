@@ -74,9 +74,14 @@ export class LiveWorkspace {
    * it over the system's in a private mount namespace, which needs root.
    */
   async upWithBubblewrap(program: string): Promise<void> {
-    const script = 'mount --bind "$0" /usr/bin/bwrap && exec "$@"';
-    const up = [process.execPath, builtFile('course.js'), 'cluster', 'up'];
-    await execa('unshare', ['--mount', 'sh', '-c', script, program, ...up], {
+    await this.upInMountNamespace('mount --bind "$0" /usr/bin/bwrap', program);
+  }
+
+  /** Runs `course cluster up` in a private mount namespace, after a script whose `$0` is `arg`. */
+  async upInMountNamespace(setup: string, arg: string, node = process.execPath): Promise<void> {
+    const script = `set -e\n${setup}\nexec "$@"`;
+    const up = [node, builtFile('course.js'), 'cluster', 'up', '--allow-unisolated'];
+    await execa('unshare', ['--mount', 'sh', '-c', script, arg, ...up], {
       cwd: this.root,
       env: { XDG_STATE_HOME: this.#home },
     });

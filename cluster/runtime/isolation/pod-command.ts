@@ -2,13 +2,13 @@ import { mkdirSync } from 'node:fs';
 import { asOtherUser, getPersistentUid, nextSandboxUid } from '../../../grader/hosting.ts';
 import { imageFolder } from '../images/image-files.ts';
 import { bindSystemFolders, imagePaths, type PodLayout } from '../shim/rootfs/pod-layout.ts';
-import { bindShell } from './bind-shell.ts';
 import { type Disk, diskMountPath, prepareDisk } from './disk.ts';
 import { bindHostFolders, type HostFolder, stageHostFolders } from './host-folders.ts';
-import { findNodeExecutable, listNodeLibraries } from './node-files.ts';
-import { findSystemFolders } from './system-folders.ts';
+import { findNodeExecutable, isInside, listNodeLibraries } from './node-files.ts';
+import { findSystemFolders, listConfigFiles } from './system-folders.ts';
 
-// The file descriptors of Node's IPC channel and of the bundled Pod program.
+// The file descriptors of Node's IPC channel and of the bundled Pod program. Those of
+// `listConfigFiles` follow.
 const channelFd = 3;
 const programFd = 4;
 
@@ -79,13 +79,15 @@ export function buildIsolatedShimCommand(
 ): string[] {
   const { node, program } = builtInPaths;
   const { bound, links } = findSystemFolders();
-  const realNode = findNodeExecutable();
-  const libraries = listNodeLibraries([...bound, ...Object.keys(links)]);
-  // A Node.js build with its own libraries locates them relative to its real path.
-  const nodeFiles = libraries.length > 0 ? [realNode, ...libraries] : [];
+  const configFiles = listConfigFiles();
+  const nodeMounts = mountNode([...bound, ...Object.keys(links)]);
   const layout: PodLayout = {
     home: isolatedHome,
-    system: { bound: [...bound, ...nodeFiles], links, supplied: builtInPaths.folder },
+    system: {
+      bound: [...bound, ...configFiles],
+      links: { ...links, ...nodeMounts.links },
+      supplied: builtInPaths.folder,
+    },
     ...(disk && { disk: diskMountPath }),
   };
   const shim = buildNodeCommand(node, program, 'keep', layout);
@@ -94,10 +96,14 @@ export function buildIsolatedShimCommand(
     '--setenv',
     'NODE_CHANNEL_FD',
     String(channelFd),
-    ...nodeFiles.flatMap((path) => ['--ro-bind', path, path]),
-    nodeFiles.length > 0 ? '--symlink' : '--ro-bind',
-    realNode,
-    node,
+    ...nodeMounts.args,
+    ...configFiles.flatMap((path, index) => [
+      '--perms',
+      '0644',
+      '--file',
+      String(programFd + 1 + index),
+      path,
+    ]),
     '--ro-bind-data',
     String(programFd),
     program,
@@ -110,6 +116,29 @@ export function buildIsolatedShimCommand(
   const mounts = [...bindHostFolders(folders), ...extra, '--remount-ro', '/'];
   if (folders.length === 0) return wrapInBubblewrap(hostname, command, mounts);
   return stageHostFolders(folders, wrapInBubblewrap(hostname, command, mounts, getPersistentUid()));
+}
+
+/**
+ * Returns the bubblewrap arguments that mount Node.js, and the symlinks that containers need for it.
+ * Every mount is inside our own directory. Containers can mount that as a whole even after an
+ * upgrade has deleted the files, but they couldn't mount a deleted file on its own.
+ */
+function mountNode(systemFolders: readonly string[]): {
+  args: string[];
+  links: Record<string, string>;
+} {
+  const { folder, node } = builtInPaths;
+  const realNode = findNodeExecutable();
+  const libraries = listNodeLibraries(systemFolders);
+  if (libraries.length === 0) return { args: ['--ro-bind', realNode, node], links: {} };
+  // A build with its own libraries looks for them at their real paths, or relative to its own.
+  const files = [realNode, ...libraries].filter((path) => !isInside(path, systemFolders));
+  const links = Object.fromEntries(files.map((path) => [path, `${folder}/host${path}`]));
+  const mounts = Object.entries(links).flatMap(([path, target]) => [
+    ...['--ro-bind', path, target],
+    ...['--symlink', target, path],
+  ]);
+  return { args: [...mounts, '--symlink', realNode, node], links };
 }
 
 function prepareImages({ roots, scratch }: NonNullable<PodStorage['images']>): HostFolder[] {
@@ -127,7 +156,7 @@ function prepareImages({ roots, scratch }: NonNullable<PodStorage['images']>): H
 export function wrapInBubblewrap(
   hostname: string,
   command: readonly string[],
-  extra: readonly string[] = [],
+  extra: readonly string[] = listConfigFiles().flatMap((path) => ['--ro-bind', path, path]),
   user = nextSandboxUid(),
 ): string[] {
   const bwrap = [
@@ -150,7 +179,6 @@ export function wrapInBubblewrap(
     'PATH',
     searchPath,
     ...bindSystemFolders(findSystemFolders()),
-    ...bindShell(),
     '--proc',
     '/proc',
     '--dev',

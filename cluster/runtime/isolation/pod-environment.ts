@@ -8,7 +8,7 @@ import { imageFolder, wrapperFolder } from '../images/image-files.ts';
 import { createWrapperScripts } from '../images/wrapper-scripts.ts';
 import type { PodLayout } from '../shim/rootfs/pod-layout.ts';
 import type { WebOptions } from '../shim/web/serve-web.ts';
-import { findNodeExecutable } from './node-files.ts';
+import { findRunnableNode } from './node-files.ts';
 import {
   buildIsolatedShimCommand,
   buildNodeCommand,
@@ -16,6 +16,8 @@ import {
   type PodStorage,
   searchPath,
 } from './pod-command.ts';
+import type { ProgramPaths } from './pod-programs.ts';
+import { listConfigFiles } from './system-folders.ts';
 
 /**
  * The options of a built-in program that don't depend on where it runs. Built-in programs are our
@@ -41,6 +43,10 @@ export interface PodEnvironment {
    * containers.
    */
   readonly shimCommand: readonly string[];
+  /** The host files that the command reads from its descriptors, after the bundled program. */
+  readonly shimFiles: readonly string[];
+  /** How a container's scripts start Node.js. They may run long after it was upgraded. */
+  readonly nodeLauncher: string;
   /**
    * Where our built-in curl and similar clients are installed. They come after the host's in PATH,
    * or before them if only ours can reach Services.
@@ -68,6 +74,8 @@ export function createIsolatedEnvironment(
   return {
     clientFolder: imageFolder,
     shimCommand: buildIsolatedShimCommand(hostname, storage),
+    shimFiles: listConfigFiles(),
+    nodeLauncher: builtInPaths.node,
     hasProgram: (name) => hasProgram(name),
     createWrappers: (_, ip) => createFilterScripts(ip, (name) => hasProgram(name)),
     getEnv: (_, containerEnv) => ({
@@ -92,21 +100,23 @@ export function createIsolatedEnvironment(
 export function createHostEnvironment(
   hostname: string,
   layout: Omit<PodLayout, 'system'>,
-  program: string,
+  { program, nodeLauncher }: ProgramPaths,
 ): PodEnvironment {
   const { home } = layout;
   return {
-    shimCommand: buildNodeCommand(findNodeExecutable(), program, 'keep', {
+    shimCommand: buildNodeCommand(findRunnableNode(), program, 'keep', {
       ...layout,
       system: null,
     }),
+    shimFiles: [],
+    nodeLauncher,
     clientFolder: wrapperFolder,
     hasProgram: (name) => hasProgram(name, hostSearchPath()),
     createWrappers: (image) =>
       createWrapperScripts(
         image,
         hostSearchPath(),
-        buildNodeCommand(findNodeExecutable(), program, 'lease-port', {}),
+        buildNodeCommand(nodeLauncher, program, 'lease-port', {}),
       ),
     getEnv: (container, containerEnv) => {
       const folder = join(home, 'rooms', container);
@@ -121,7 +131,7 @@ export function createHostEnvironment(
       };
     },
     getBuiltInCommand: (mode, options, { container }) =>
-      buildNodeCommand(findNodeExecutable(), program, mode, {
+      buildNodeCommand(findRunnableNode(), program, mode, {
         ...options,
         // Relative to the container's directory, because the full path may be too long for a Unix
         // socket.

@@ -78,6 +78,7 @@ export class LocalPod {
     this.process = new PodProcess({
       command: environment.shimCommand,
       program,
+      files: environment.shimFiles,
       onConnection,
       onDatagrams,
     });

@@ -38,6 +38,8 @@ export interface PodProcessOptions {
   readonly command: readonly string[];
   /** The path of the bundled program, which is passed on file descriptor 4. */
   readonly program: string;
+  /** The files to pass on the descriptors after that. */
+  readonly files?: readonly string[];
   /**
    * Called when a process in the Pod connects to a peer, an address outside the Pod on which the
    * shim listens as a proxy.
@@ -92,10 +94,10 @@ export class PodProcess {
   #address = '127.0.0.1';
   #lastRequestId = 0;
 
-  constructor({ command, program, onConnection, onDatagrams }: PodProcessOptions) {
+  constructor({ command, program, files = [], onConnection, onDatagrams }: PodProcessOptions) {
     this.#onConnection = onConnection;
     this.#onDatagrams = onDatagrams;
-    this.#child = startShim(command, program);
+    this.#child = startShim(command, [program, ...files]);
     this.ready = new Promise((resolve, reject) => {
       let stderr = '';
       this.#child.stderr!.on('data', (chunk) => {
@@ -330,16 +332,17 @@ export class PodProcess {
   }
 }
 
-function startShim([program, ...args]: readonly string[], bundlePath: string): ChildProcess {
-  const file = openSync(bundlePath, 'r');
+function startShim([program, ...args]: readonly string[], files: readonly string[]): ChildProcess {
+  const fds: number[] = [];
   try {
+    for (const path of files) fds.push(openSync(path, 'r'));
     return spawn(program!, args, {
-      stdio: ['ignore', 'ignore', 'pipe', 'ipc', file],
+      stdio: ['ignore', 'ignore', 'pipe', 'ipc', ...fds],
       env: { PATH: process.env.PATH },
       cwd: '/',
     });
   } finally {
-    closeSync(file);
+    for (const fd of fds) closeSync(fd);
   }
 }
 

@@ -50,11 +50,12 @@ function planContainer(
     { image: reference },
     { container: name, ip },
   );
+  const inScript = ([, ...args]: readonly string[]) => [environment.nodeLauncher, ...args];
   const files = [
     { path: '/etc/hostname', text: `${hostname}\n` },
-    ...clientFiles(environment.clientFolder, client, environment.hasProgram),
+    ...clientFiles(environment.clientFolder, inScript(client), environment.hasProgram),
     ...layerFiles(getBaseLayer(reference)),
-    ...imageFiles(image, builtInCommand),
+    ...imageFiles(image, inScript(builtInCommand)),
     ...environment.createWrappers(image, ip),
   ];
   const user = resolveContainerUser(container, image);

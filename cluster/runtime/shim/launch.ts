@@ -45,8 +45,8 @@ export async function planLaunch(
   given: Command,
   namespaces: Namespaces | undefined,
 ): Promise<Launch> {
-  const { root } = container;
-  const { name, path } = resolveExecutable(root, given);
+  const { layout, root } = container;
+  const { name, path } = resolveExecutable(layout, root, given);
   const command = { ...given, command: given.command.with(0, name) };
   if (!namespaces) {
     const argv = command.terminal ? withTerminal(command.command) : command.command;

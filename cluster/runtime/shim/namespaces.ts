@@ -3,6 +3,7 @@ import { openSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import type { Command, Rootfs, User } from './messages.ts';
+import { bindShell } from './rootfs/bind-shell.ts';
 import { aliasProgram, createUser } from './rootfs/enter-rootfs.ts';
 import { bindSystemFolders, type SystemFolders } from './rootfs/pod-layout.ts';
 import { startCat } from './start-cat.ts';
@@ -92,7 +93,7 @@ export async function readChildPid(info: Readable): Promise<number> {
 async function startPause(system: SystemFolders): Promise<Init> {
   const args = [
     ...['--unshare-pid', '--as-pid-1', '--cap-drop', 'ALL', '--info-fd', '3'],
-    ...[...bindSystemFolders(system), ...aliasProgram('grep', '/pause')],
+    ...[...bindSystemFolders(system), ...bindShell(), ...aliasProgram('grep', '/pause')],
     ...['sh', '-c', 'trap "" CHLD; exec /pause ""'],
   ];
   const { stdio } = spawn('bwrap', args, {

@@ -6,6 +6,7 @@
 import { locateProgram } from '../../images/has-program.ts';
 import type { Command, User } from '../messages.ts';
 import { withTerminal } from '../terminal.ts';
+import { bindShell } from './bind-shell.ts';
 import { listContainerMounts } from './container-mounts.ts';
 import type { ContainerRoot } from './create-rootfs.ts';
 import { createFakeRootFilter } from './fake-root-filter.ts';
@@ -85,6 +86,7 @@ export function enterRootfs(
   const filter = fakedCapabilities.length > 0 ? createFakeRootFilter(fakedCapabilities) : undefined;
   const stageOptions = [
     ...bindSystemFolders(layout.system!),
+    ...bindShell(),
     ...aliasProgram('bwrap', initPath),
     ...['--proc', '/proc', '--dev-bind', '/dev', '/dev', '--dir', '/tmp'],
     ...mounts.stage.flatMap(bind),

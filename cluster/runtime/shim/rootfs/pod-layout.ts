@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { Rootfs } from '../messages.ts';
+import { listDeletedFolders } from './deleted-folders.ts';
 
 type TerminationMessageLocation = Pick<Rootfs, 'container' | 'terminationMessagePath'>;
 
@@ -24,8 +25,9 @@ export interface SystemFolders {
 
 /** Returns the bubblewrap arguments that make the host's programs available. */
 export function bindSystemFolders({ bound, links }: SystemFolders): string[] {
+  const deleted = listDeletedFolders(bound);
   return [
-    ...bound.flatMap((path) => ['--ro-bind', path, path]),
+    ...bound.filter((path) => !deleted.includes(path)).flatMap((path) => ['--ro-bind', path, path]),
     ...Object.entries(links).flatMap(([path, to]) => ['--symlink', to, path]),
   ];
 }

@@ -2,6 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { canRun } from '../../images/has-program.ts';
 import type { Command, Rootfs } from '../messages.ts';
+import { explainDeletedFolders } from './deleted-folders.ts';
 import type { ImageRoot } from './image-root.ts';
 import { getMountedFilesPath, type PodLayout } from './pod-layout.ts';
 import { resolveVolumeMounts } from './volume.ts';
@@ -15,7 +16,11 @@ export interface Executable {
 }
 
 /** Looks for a command's program as `execvp` does. Throws a container runtime's error. */
-export function resolveExecutable(root: ImageRoot, { command, env, folder }: Command): Executable {
+export function resolveExecutable(
+  layout: PodLayout,
+  root: ImageRoot,
+  { command, env, folder }: Command,
+): Executable {
   const [given = ''] = command;
   const candidates = root.listProgramNames(given).flatMap((name) => {
     const folders = name.includes('/') ? [''] : (env.PATH ?? '').split(':');
@@ -23,10 +28,13 @@ export function resolveExecutable(root: ImageRoot, { command, env, folder }: Com
   });
   const found = candidates.find(({ path }) => isProgram(root.locate(path)));
   if (found) return found;
-  if (!given.includes('/')) throw new Error(`exec: "${given}": executable file not found in $PATH`);
+  const hint =
+    layout.system && root.hasHostPrograms ? explainDeletedFolders(layout.system.bound) : '';
+  if (!given.includes('/'))
+    throw new Error(`exec: "${given}": executable file not found in $PATH${hint}`);
   const exists = existsSync(root.locate(resolve(folder, given)));
   throw new Error(
-    `exec: "${given}": ${exists ? 'permission denied' : 'no such file or directory'}`,
+    `exec: "${given}": ${exists ? 'permission denied' : `no such file or directory${hint}`}`,
   );
 }
 

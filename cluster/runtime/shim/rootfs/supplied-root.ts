@@ -12,6 +12,7 @@ import { basename, dirname, join } from 'node:path';
 import { removeTree } from '../../../../platform/index.ts';
 import type { ImageFile, Rootfs, User } from '../messages.ts';
 import { writeMountedFile } from './atomic-writer.ts';
+import { listDeletedFolders } from './deleted-folders.ts';
 import type { BindMount, ImageRoot } from './image-root.ts';
 import { createOverlays, findOverlays, hostFolder, type Overlay } from './overlays.ts';
 import { getRootfsPath, type PodLayout } from './pod-layout.ts';
@@ -73,13 +74,17 @@ export class SuppliedRoot implements ImageRoot {
 
   listMounts(): BindMount[] {
     const { bound, supplied } = this.#layout.system!;
-    return [
+    const deleted = listDeletedFolders(bound);
+    const mounts = [
       ...[...bound, supplied].map((path) => ({ source: path, target: path, isReadOnly: true })),
       ...this.#overlays.flatMap(({ path, folder }) => [
         { source: path, target: join(hostFolder, path), isReadOnly: true },
         { source: folder, target: path, isReadOnly: this.#rootfs.isReadOnly ?? false },
       ]),
     ];
+    return mounts.filter(
+      ({ source }) => !deleted.some((each) => `${source}/`.startsWith(`${each}/`)),
+    );
   }
 
   resolve(path: string): string {
@@ -108,7 +113,8 @@ export class SuppliedRoot implements ImageRoot {
 
 function addSystemFiles(root: string, links: Readonly<Record<string, string>>, user: User): void {
   for (const [path, target] of Object.entries(links)) {
-    if (!existsSync(join(root, path))) symlinkSync(target, join(root, path));
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    symlinkSync(target, join(root, path));
   }
   for (const [path, text] of Object.entries(systemFiles)) writeMountedFile(root, { path, text });
   if (!user.name) return;
