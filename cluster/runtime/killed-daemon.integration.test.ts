@@ -30,18 +30,20 @@ afterAll(() => rmSync(daemon));
 
 describeBothModes((isolated) => {
   it.skipIf(process.platform !== 'linux')(
-    'leaves no processes behind when the daemon is killed',
+    "leaves no processes behind when the daemon's process group is killed",
     async () => {
       const child = spawn(process.execPath, [daemon, String(isolated)], {
         stdio: ['ignore', 'pipe', 'inherit'],
+        detached: true,
       });
-      const [folder] = await once(child.stdout, 'data');
-      const processes = listDescendants(child.pid!);
+      const { folder, stray } = JSON.parse((await once(child.stdout, 'data'))[0]);
+      // In an isolated Pod, that process is still a descendant, and has another PID on the host.
+      const processes = [...listDescendants(child.pid!), ...(isolated ? [] : [stray])];
       expect(processes.length).toBeGreaterThan(3);
-      child.kill('SIGKILL');
+      process.kill(-child.pid!, 'SIGKILL');
       const survivors = () => processes.filter((pid) => existsSync(`/proc/${pid}`));
       await expect.poll(survivors).toEqual([]);
-      rmSync(String(folder).trim(), { recursive: true });
+      rmSync(folder, { recursive: true });
     },
   );
 });

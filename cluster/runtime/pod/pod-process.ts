@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import type { Socket as UdpSocket } from 'node:dgram';
 import { closeSync, openSync } from 'node:fs';
 import type { Socket } from 'node:net';
@@ -14,7 +15,7 @@ import type {
   ShimRequest,
   StreamName,
 } from '../shim/messages.ts';
-import { killTree } from '../shim/send-signal.ts';
+import { killByToken, killTree } from '../shim/send-signal.ts';
 import { DroppedPorts, type SilentSocket } from './dropped-ports.ts';
 
 /** A command running in a Pod. */
@@ -97,7 +98,8 @@ export class PodProcess {
   constructor({ command, program, files = [], onConnection, onDatagrams }: PodProcessOptions) {
     this.#onConnection = onConnection;
     this.#onDatagrams = onDatagrams;
-    this.#child = startShim(command, [program, ...files]);
+    const token = randomUUID();
+    this.#child = startShim(command, [program, ...files], token);
     this.ready = new Promise((resolve, reject) => {
       let stderr = '';
       this.#child.stderr!.on('data', (chunk) => {
@@ -115,6 +117,8 @@ export class PodProcess {
         // If bubblewrap was killed, the shim keeps the channel open a little longer, and a request
         // sent in that time would never be answered.
         if (this.#child.connected) this.#child.disconnect();
+        // Without isolation, a shim that was killed leaves its containers running.
+        if (this.#child.exitCode !== 0) killByToken(token);
         this.#abortAll();
         resolve();
       };
@@ -332,13 +336,19 @@ export class PodProcess {
   }
 }
 
-function startShim([program, ...args]: readonly string[], files: readonly string[]): ChildProcess {
+function startShim(
+  [program, ...args]: readonly string[],
+  files: readonly string[],
+  token: string,
+): ChildProcess {
   const fds: number[] = [];
   try {
     for (const path of files) fds.push(openSync(path, 'r'));
     return spawn(program!, args, {
       stdio: ['ignore', 'ignore', 'pipe', 'ipc', ...fds],
-      env: { PATH: process.env.PATH },
+      env: { PATH: process.env.PATH, POD_TOKEN: token },
+      // The shim has to outlive a signal to the daemon's process group, to kill its containers.
+      detached: true,
       cwd: '/',
     });
   } finally {

@@ -11,7 +11,7 @@ import { getProcessTree, listProcesses } from './process-table.ts';
 import type { ContainerRoot } from './rootfs/create-rootfs.ts';
 import type { PodLayout } from './rootfs/pod-layout.ts';
 import { readTerminationMessage } from './rootfs/termination-message.ts';
-import { killInRoot, killTree, sendSignal } from './send-signal.ts';
+import { killByToken, killInRoot, killTree, sendSignal, tokenVariable } from './send-signal.ts';
 import { resizeTerminal } from './terminal.ts';
 import { entrypointLoopMessage, watchEntrypoint } from './watch-entrypoint.ts';
 
@@ -21,6 +21,7 @@ const retryMs = 100;
 
 interface RunningProcess {
   readonly pid: number;
+  readonly container: ContainerRoot;
   /** How many processes, such as bubblewrap, there are above the command's own. */
   readonly depth: number;
   readonly stopSignal: NodeJS.Signals | number;
@@ -34,10 +35,14 @@ interface RunningProcess {
 export class Commands {
   readonly #running = new Map<number, RunningProcess>();
   readonly #resizeTimers = new Map<number, NodeJS.Timeout>();
+  /** The tokens of the running containers, if the Pod isn't isolated. */
+  readonly #tokens = new Map<ContainerRoot, string>();
+  readonly #podToken: string;
   readonly #layout: PodLayout;
   readonly #namespaces: Namespaces | undefined;
 
-  constructor(layout: PodLayout) {
+  constructor(layout: PodLayout, podToken: string) {
+    this.#podToken = podToken;
     this.#layout = layout;
     this.#namespaces = layout.system ? new Namespaces(layout.system) : undefined;
   }
@@ -50,6 +55,7 @@ export class Commands {
       command,
       this.#namespaces,
     );
+    const token = this.#namespaces ? undefined : this.#getToken(id, container, command);
     const inputPipe =
       this.#namespaces && hasInput && !terminal ? await createInputPipe() : undefined;
     const pipes = createOutputPipes(this.#layout.home, terminal ? 1 : 2);
@@ -61,7 +67,7 @@ export class Commands {
         err?.writeEnd ?? 'pipe',
         ...launch.stdio,
       ],
-      env,
+      env: token ? { ...env, [tokenVariable]: token } : env,
       // Use a separate process group, so that it can be killed with all its children.
       detached: true,
       cwd,
@@ -80,7 +86,7 @@ export class Commands {
     sendEvent({ type: 'stream', id, name: 'stdin' }, inputPipe?.input ?? stdin ?? undefined);
     sendEvent({ type: 'stream', id, name: 'stdout' }, out?.reader ?? stdout);
     if (!terminal) sendEvent({ type: 'stream', id, name: 'stderr' }, err?.reader ?? stderr);
-    this.#running.set(id, { pid, depth, stopSignal });
+    this.#running.set(id, { pid, container, depth, stopSignal });
     const reported = launch.enter(streams).then(
       () => sendEvent({ type: 'running', id, pid }),
       () => sendEvent({ type: 'not-started', id }),
@@ -111,6 +117,28 @@ export class Commands {
 
   killAll(): void {
     for (const { pid } of this.#running.values()) killTree(pid);
+    if (!this.#namespaces) killByToken(this.#podToken);
+  }
+
+  #getToken(id: number, container: ContainerRoot, { isMain }: Command): string {
+    if (isMain) this.#tokens.set(container, `${this.#podToken}/${id}/`);
+    const token = this.#tokens.get(container);
+    if (!token) throw new Error("the container isn't running");
+    return token;
+  }
+
+  /** Kills what's left of a container whose own command has exited. */
+  #killRemaining(container: ContainerRoot): void {
+    if (this.#namespaces) {
+      this.#namespaces.remove(container.rootfs.container);
+      killInRoot(container.root.path);
+      return;
+    }
+    for (const running of this.#running.values()) {
+      if (running.container === container) killTree(running.pid);
+    }
+    killByToken(this.#tokens.get(container)!);
+    this.#tokens.delete(container);
   }
 
   /**
@@ -139,10 +167,7 @@ export class Commands {
       // With isolation, what an exec leaves in the background runs until its container exits.
       if (isMain || !this.#namespaces) sendSignal(-child.pid!, 'SIGKILL');
       await reported;
-      if (isMain && this.#namespaces) {
-        this.#namespaces.remove(container.rootfs.container);
-        killInRoot(container.root.path);
-      }
+      if (isMain) this.#killRemaining(container);
       const message = failure ?? readTerminationMessage(this.#layout, container.rootfs);
       const exitCode = code ?? 128 + constants.signals[signal!];
       sendEvent({ type: 'ended', id, exitCode, ...(message && { message }) });

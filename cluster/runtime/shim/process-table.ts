@@ -1,6 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
+/** The positions of `vsize` and `startcode` in `readStat`. */
+const memorySizeField = 20;
+const codeStartField = 23;
+const execTimeoutMs = 200;
+
 /** A process and its parent's PID. */
 export interface ProcessEntry {
   readonly pid: number;
@@ -34,6 +39,28 @@ export function getProcessTree<Entry extends ProcessEntry>(
 export function readStat(pid: number): string[] {
   const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
   return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+}
+
+/** Returns a process's variables as `NAME=VALUE`, or none if the host doesn't reveal them. */
+export function readEnvironment(pid: number): string[] {
+  const read = () => readFileSync(`/proc/${pid}/environ`, 'latin1');
+  try {
+    const text = read();
+    if (text) return text.split('\0');
+    waitForExec(pid);
+    return read().split('\0');
+  } catch {
+    return [];
+  }
+}
+
+/** In the middle of an exec, a process has memory, but neither code nor an environment. */
+function waitForExec(pid: number): void {
+  for (let waitedMs = 0; waitedMs < execTimeoutMs; waitedMs++) {
+    const fields = readStat(pid);
+    if (fields[memorySizeField] === '0' || fields[codeStartField] !== '0') return;
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+  }
 }
 
 function readEntry(pid: number): ProcessEntry[] {

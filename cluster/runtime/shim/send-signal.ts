@@ -1,5 +1,11 @@
 import { statSync } from 'node:fs';
-import { getProcessTree, listProcesses } from './process-table.ts';
+import { getProcessTree, listProcesses, readEnvironment } from './process-table.ts';
+
+/**
+ * Marks the processes of a container that isn't isolated, even after they've left its process tree.
+ * A container's token starts with its Pod's, which is random.
+ */
+export const tokenVariable = 'COURSE_CONTAINER_TOKEN';
 
 /**
  * Sends a signal, ignoring processes that are already gone. A negative PID means a process group.
@@ -31,12 +37,22 @@ export function killTree(root: number): void {
  */
 export function killInRoot(path: string): void {
   const root = identify(path);
+  if (root) killMatching((pid) => identify(`/proc/${pid}/root`) === root);
+}
+
+/** Kills every process whose environment has the token of this container or Pod. */
+export function killByToken(token: string): void {
+  const prefix = `${tokenVariable}=${token}`;
+  killMatching((pid) => readEnvironment(pid).some((each) => each.startsWith(prefix)));
+}
+
+function killMatching(matches: (pid: number) => boolean): void {
   const killed = new Set<number>();
   // A process may start another one while we list them.
-  for (let previousSize = -1; root && killed.size > previousSize;) {
+  for (let previousSize = -1; killed.size > previousSize;) {
     previousSize = killed.size;
     for (const { pid } of listProcesses()) {
-      if (identify(`/proc/${pid}/root`) !== root) continue;
+      if (!matches(pid)) continue;
       sendSignal(pid, 'SIGKILL');
       killed.add(pid);
     }

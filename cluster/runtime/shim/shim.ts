@@ -16,7 +16,7 @@ export function runShim(layout: PodLayout): void {
   if (layout.system) closeInheritedFiles();
   mkdirSync(layout.home, { recursive: true });
   process.chdir(layout.home);
-  const commands = new Commands(layout);
+  const commands = new Commands(layout, process.env.POD_TOKEN!);
   const peerListeners = new PeerListeners(layout);
   /** By container name. Holds the error if the rootfs couldn't be created. */
   const rootfsByContainer = new Map<string, ContainerRoot | Error>();
