@@ -42,6 +42,8 @@ export interface ClusterMachinesOptions {
   readonly images: ClusterImages | undefined;
   readonly mayStart: MachineOptions['mayStart'];
   readonly core: () => CoreSupervisor;
+  /** Called when data from the host is dropped, because its client can't be identified any more. */
+  readonly onLostMessage: (target: Target) => void;
   /** Returns the directory for a node's container logs. */
   readonly logs: (node: string) => LogFolder;
   readonly emptyDirs: (node: string) => EmptyDirs;
@@ -58,6 +60,7 @@ export interface ClusterMachinesOptions {
 export class ClusterMachines {
   readonly addresses: ClusterAddresses;
   readonly #core: () => CoreSupervisor;
+  readonly #onLostMessage: (target: Target) => void;
   readonly #machines = new Map<string, Machine>();
   /** The log directories, by node name. */
   readonly logs = new Map<string, LogFolder>();
@@ -82,12 +85,14 @@ export class ClusterMachines {
     images,
     mayStart,
     core,
+    onLostMessage,
     logs,
     emptyDirs,
     evictionsFile,
   }: ClusterMachinesOptions) {
     this.#curlrc = new Curlrc(curlHome);
     this.#core = core;
+    this.#onLostMessage = onLostMessage;
     this.addresses = addresses;
     const nodeAddresses = nodes.map((_, index) => addresses.nodeOf(index + 1));
     this.#firewall = new Firewall(
@@ -275,8 +280,9 @@ export class ClusterMachines {
   }
 
   /** Whatever a Pod serves may trust its clients, so only the cluster's owner may connect. */
-  async #dialFromHost({ address, port }: Target, caller: Socket): Promise<Duplex> {
-    if (!(await isFromCurrentUser(caller)))
+  async #dialFromHost(target: Target, caller: Socket): Promise<Duplex> {
+    const { address, port } = target;
+    if (!(await isFromCurrentUser(caller, () => this.#onLostMessage(target))))
       throw new Error(`another user connected to ${address}:${port}`);
     const hostPortTarget = findHostPort(this.#network.pods, { address, port });
     if (hostPortTarget) return this.#network.connectToPod(hostPortTarget, undefined, hostClient);

@@ -17,6 +17,7 @@ import type { Certificates } from '../servers/certificates/certificates.ts';
 import { ensureEtcdCertificates } from '../servers/certificates/etcd-files.ts';
 import { type EtcdServer, openEtcdServer } from '../servers/etcd/etcd-server.ts';
 import { type HttpsServer, openHttpsServer } from '../servers/http/https-server.ts';
+import { LostMessageEvents } from '../servers/services/lost-message-events.ts';
 import { watchServices } from '../servers/services/watch-services.ts';
 import { AdminClient } from '../supervisor/admin-client.ts';
 import { buildCoreBundle } from '../supervisor/core-bundle.ts';
@@ -131,6 +132,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
     disk: folder.disk,
     curlHome: folder.curlHome,
     core: () => core!,
+    onLostMessage: (target) => lostMessages.record(target),
     logs: (node) => new LogFolder(folder.logsOf(node), true, listPodUids(node)),
     emptyDirs,
     evictionsFile: folder.diskEvictions,
@@ -175,6 +177,7 @@ export async function openCluster(options: OpenClusterOptions): Promise<OpenClus
   );
   const startedCore = core;
   const admin = new AdminClient(startedCore, certificates.admin);
+  const lostMessages = new LostMessageEvents(admin);
   void watchServices(admin, (services) => machines.setServices(services));
   void watchNetworkPolicies(admin, (hasPolicies) =>
     machines.policies.onPoliciesChanged(hasPolicies),

@@ -1,6 +1,7 @@
 // This is an integration test because CI runs those as root, which can switch users.
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Event } from 'course/kit';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { getSandboxReport } from '../../grader/sandbox/strength.ts';
@@ -8,6 +9,7 @@ import { type ExposedPod, exposePod } from '../../test/support/expose-pod.ts';
 import { LiveWorkspace } from '../../test/support/live-workspace.ts';
 import { reportSkipped } from '../../test/support/report-skipped.ts';
 import { ClusterFolder } from './cluster-folder.ts';
+import { readRunningRecord } from './running-record.ts';
 
 const isLinux = process.platform === 'linux';
 const canSwitchUser = isLinux && process.getuid!() === 0;
@@ -31,6 +33,27 @@ async function curl(url: string, user?: number): Promise<string> {
     ...(user && { uid: user, gid: user }),
   });
   return exitCode === 0 ? stdout : `exit ${exitCode}`;
+}
+
+/** Pauses the daemon meanwhile, so that it never sees one of these connections open. */
+async function sendAndClose(url: string, messages: readonly string[]): Promise<void> {
+  const { pid } = readRunningRecord(new ClusterFolder(workspace.root))!;
+  const { hostname, port } = new URL(url);
+  const script = `for message; do printf "$message" > /dev/tcp/${hostname}/${port}; done`;
+  process.kill(pid, 'SIGSTOP');
+  try {
+    await execa('bash', ['-c', script, 'bash', ...messages]);
+  } finally {
+    process.kill(pid, 'SIGCONT');
+  }
+}
+
+async function listDroppedMessages(): Promise<string[]> {
+  const url = '/api/v1/namespaces/default/events?fieldSelector=reason%3DMessageDropped';
+  const { items } = await workspace.api.get<{ items: Event[] }>(url);
+  return items
+    .map(({ type, involvedObject: { kind, name }, count }) => `${type} ${kind}/${name} x${count}`)
+    .toSorted();
 }
 
 describe.runIf(isLinux)('a Pod that is exposed', () => {
@@ -63,6 +86,16 @@ describe.runIf(isLinux)('a Pod that is exposed', () => {
       );
     },
   );
+
+  it('counts the messages of clients that closed at once, but not port checks', async () => {
+    await sendAndClose(exposed.urls.service, ['', ...Array(50).fill('hello')]);
+    await expect.poll(listDroppedMessages).toEqual(['Warning Service/echo x50']);
+    await sendAndClose(exposed.urls.nodePort, ['hello']);
+    await sendAndClose(exposed.urls.pod, ['hello']);
+    await expect
+      .poll(listDroppedMessages)
+      .toEqual(['Warning Pod/echo x1', 'Warning Service/echo x51']);
+  });
 
   it('serves 200 connections at once', async () => {
     const url = `${exposed.urls.service}/hostname`;

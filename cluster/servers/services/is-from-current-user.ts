@@ -6,6 +6,7 @@ import { endianness, release } from 'node:os';
 const ipv4MappedPrefix = `${'0'.repeat(16)}${endianness() === 'LE' ? 'FFFF0000' : '0000FFFF'}`;
 /** Another user must not be able to fill the disk with the log. */
 const maxLoggedRefusals = 1000;
+const closedReason = 'its client closed it before we could tell whose it was';
 
 let refusalCount = 0;
 
@@ -53,9 +54,13 @@ const tcp6 = new SocketTable('tcp6');
 
 /**
  * Returns true if a local connection comes from the current user or root, and otherwise logs why it's
- * refused. Only Linux reveals who owns a connection, so this is always true elsewhere.
+ * refused. Only Linux reveals who owns a connection, so this is always true elsewhere. Calls
+ * `onLostMessage` if the client sent data and closed the connection, so it won't see the refusal.
  */
-export async function isFromCurrentUser(socket: Socket): Promise<boolean> {
+export async function isFromCurrentUser(
+  socket: Socket,
+  onLostMessage?: () => void,
+): Promise<boolean> {
   if (process.platform !== 'linux') return true;
   const { remoteAddress = '', remotePort = 0, localAddress = '', localPort = 0 } = socket;
   const reason = await findObjection(
@@ -64,6 +69,7 @@ export async function isFromCurrentUser(socket: Socket): Promise<boolean> {
   );
   if (reason && refusalCount++ < maxLoggedRefusals)
     console.error(`Refused a connection to ${localAddress}:${localPort}, because ${reason}.`);
+  if (reason === closedReason && socket.bytesRead > 0) onLostMessage?.();
   return reason === undefined;
 }
 
@@ -76,7 +82,7 @@ async function findObjection(client: string, server: string): Promise<string | u
   // With WSL's mirrored networking, a Windows program's socket is in another kernel. Our own end
   // tells that from a client that has reset the connection.
   if (!entry && /microsoft/i.test(release()) && (await tcp.find(server, client))) return undefined;
-  if (!entry || entry.isClosed) return 'its client closed it before we could tell whose it was';
+  if (!entry || entry.isClosed) return closedReason;
   return [0, process.getuid!()].includes(entry.uid) ? undefined : `it's from user ${entry.uid}`;
 }
 
