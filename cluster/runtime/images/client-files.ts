@@ -1,6 +1,6 @@
 import type { MountedFile } from '#kubernetes-logic';
 import { explainMissingPrograms } from './host-programs.ts';
-import { execLine, imageFolder, scriptFile } from './image-files.ts';
+import { imageFolder, launcherScript, scriptFile } from './image-files.ts';
 import type { Packages } from './install-command.ts';
 
 const bind: Packages = { apt: 'dnsutils', brew: 'bind' };
@@ -27,10 +27,11 @@ export function clientFiles(
   folder: string,
   client: readonly string[],
   isInstalled: (program: string) => boolean,
+  variables: readonly string[] = [],
 ): MountedFile[] {
   return [
     ...Object.keys(clientPackages).map((name) =>
-      scriptFile(`${folder}/${name}`, execLine([...client, name])),
+      scriptFile(`${folder}/${name}`, launcherScript([...client, name], variables)),
     ),
     ...Object.entries(explainMissingPrograms(isInstalled)).map(([name, advice]) =>
       scriptFile(`${imageFolder}/${name}`, `echo "${name}: not found. ${advice}" >&2\nexit 127`),

@@ -1,5 +1,6 @@
 import type { MountedFile } from '#kubernetes-logic';
 import { quoteShellArg } from '../../../platform/index.ts';
+import { dataPrefix } from '../shim/container-env.ts';
 import type { ImageFile } from '../shim/messages.ts';
 import { nameVariable } from '../shim/web/agnhost-ports.ts';
 import type { Image } from './image.ts';
@@ -16,8 +17,12 @@ export type Layer = Pick<Image, 'files' | 'scripts'>;
  * Returns the files that an image adds to a container. They include launchers, because manifests
  * also run the program by name, as in `nginx -g 'daemon off;'`.
  */
-export function imageFiles(image: Image, builtInCommand: readonly string[]): ImageFile[] {
-  const command = execLine(builtInCommand);
+export function imageFiles(
+  image: Image,
+  builtInCommand: readonly string[],
+  variables: readonly string[] = [],
+): ImageFile[] {
+  const command = launcherScript(builtInCommand, variables);
   const { runs, commands = [] } = image;
   const launchers = commands.flatMap((name) => [`${wrapperFolder}/${name}`, `/${name}`]);
   if (typeof runs === 'string')
@@ -47,7 +52,17 @@ export function scriptFile(path: string, text: string): MountedFile {
   return { path, text: `#!/bin/sh\n${text}\n`, mode: 0o755 };
 }
 
-/** Returns a shell line that execs a command with the script's arguments. */
-export function execLine(words: readonly string[]): string {
-  return `exec ${words.map(quoteShellArg).join(' ')} "$@"`;
+/**
+ * Returns a script that execs a built-in program with the script's arguments, and passes it the
+ * current values of the manifest's `variables` as data.
+ */
+export function launcherScript(command: readonly string[], variables: readonly string[]): string {
+  // Any other name would be code to the shell, and means nothing to Node.js.
+  const names = variables.filter((name) => /^[a-z_]\w*$/i.test(name));
+  const copies = names.map(
+    (name) => `[ -z "\${${name}+set}" ] || export ${dataPrefix}${name}="$${name}"`,
+  );
+  // Unlike `unset`, this also works for a shell's read-only variables.
+  const words = ['/usr/bin/env', ...names.flatMap((name) => ['-u', name]), ...command];
+  return [...copies, `exec ${words.map(quoteShellArg).join(' ')} "$@"`].join('\n');
 }

@@ -13,7 +13,10 @@ const builtIn = '\0';
 /** `netexec` runs any command that a request names, even a probe's, and `mounttest` writes files. */
 const unsafeSubcommands = ['netexec', 'mounttest'];
 
-/** The variables that make the dynamic linker, a shell or an interpreter load other code. */
+/**
+ * The variables that make the dynamic linker, a shell or an interpreter load other code. Built-in
+ * programs ignore them, but `kubectl exec` can start the host's programs in any container.
+ */
 const loaderVariables = [
   /^(PATH|HOME|SHELLOPTS|PS4|GCONV_PATH|GLIBC_TUNABLES)$/,
   /^(LD_|DYLD_|BASH|OPENSSL_|PERL|PYTHON(?!UNBUFFERED$))/,

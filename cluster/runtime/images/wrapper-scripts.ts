@@ -1,6 +1,7 @@
 import type { MountedFile } from '#kubernetes-logic';
 import { quoteShellArg } from '../../../platform/index.ts';
 import { gatewayFile } from '../shim/gateway.ts';
+import { tokenVariable } from '../shim/send-signal.ts';
 import { locateProgram } from './has-program.ts';
 import type { Image } from './image.ts';
 import { scriptFile, wrapperFolder } from './image-files.ts';
@@ -46,10 +47,12 @@ export function createWrapperScripts(
   leasePort: readonly string[],
 ): MountedFile[] {
   const [node = 'node'] = leasePort;
+  const kept = ['PATH', 'HOSTNAME', 'POD_FILES', tokenVariable].map((name) => `${name}="$${name}"`);
+  const cleanEnv = `/usr/bin/env -i ${kept.join(' ')}`;
   const functions = `
 lease_port() {
   port=$(printf ' %s' "$@" | tr '\\n' ' ' | sed -nE 's/.* (-p ?|(--)?port[ =])([0-9]+).*/\\3/p')
-  ${leasePort.map(quoteShellArg).join(' ')} "\${port:-$1}"
+  ${cleanEnv} ${leasePort.map(quoteShellArg).join(' ')} "\${port:-$1}"
 }
 is_own_host() {
   case "$1" in ''|/*|localhost|127.0.0.1|0.0.0.0|::1|"$HOSTNAME") return;; esac
@@ -58,7 +61,7 @@ is_own_host() {
 reach_port() {
   cd "$POD_FILES/../.."
   if is_own_host "$1"; then cat "$2.port" 2> /dev/null || lease_port unused; return; fi
-  (${quoteShellArg(node)} -e ${quoteShellArg(relay)} "$1" "$2" $$ &) | head -n 1
+  (${cleanEnv} ${quoteShellArg(node)} -e ${quoteShellArg(relay)} "$1" "$2" $$ &) | head -n 1
 }`;
   return Object.entries(shims).flatMap(([name, script]) => {
     const real = locateProgram(name, folders);

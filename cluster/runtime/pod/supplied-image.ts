@@ -11,6 +11,7 @@ import {
   runsBuiltInServer,
 } from '../images/served-ports.ts';
 import type { PodEnvironment } from '../isolation/pod-environment.ts';
+import { dataPrefix } from '../shim/container-env.ts';
 import { getImageTag } from '../shim/web/site.ts';
 import type { ContainerImage, ContainerPlan, ImageContext } from './container-image.ts';
 import { resolveContainerUser } from './container-user.ts';
@@ -44,6 +45,7 @@ function planContainer(
   const { container, hostname, ip } = context;
   const { name, image: reference = '', workingDir: folder = '/' } = container;
   const env = environment.getEnv(name, container.env ?? []);
+  const variables = (container.env ?? []).map((each) => each.name);
   const builtInCommand = findBuiltInCommand(image, context, environment);
   const client = environment.getBuiltInCommand(
     'client',
@@ -53,20 +55,34 @@ function planContainer(
   const inScript = ([, ...args]: readonly string[]) => [environment.nodeLauncher, ...args];
   const files = [
     { path: '/etc/hostname', text: `${hostname}\n` },
-    ...clientFiles(environment.clientFolder, inScript(client), environment.hasProgram),
+    ...clientFiles(environment.clientFolder, inScript(client), environment.hasProgram, variables),
     ...layerFiles(getBaseLayer(reference)),
-    ...imageFiles(image, inScript(builtInCommand)),
+    ...imageFiles(image, inScript(builtInCommand), variables),
     ...environment.createWrappers(image, ip),
   ];
   const user = resolveContainerUser(container, image);
+  const isBuiltIn = (command: readonly string[]) =>
+    builtInCommand.length > 0 && builtInCommand.every((word, i) => word === command[i]);
   return {
     image: { files },
     user,
-    getIdentity: () => ({ user, env }),
+    getIdentity: (command) => ({
+      user,
+      env: isBuiltIn(command) ? passAsData(env, variables) : env,
+    }),
     command: containerCommand(container, image, builtInCommand, env),
     folder,
     stopSignal: image.stopSignal,
   };
+}
+
+function passAsData(env: Record<string, string>, names: readonly string[]): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(env).map(([name, value]) => [
+      names.includes(name) ? dataPrefix + name : name,
+      value,
+    ]),
+  );
 }
 
 /**

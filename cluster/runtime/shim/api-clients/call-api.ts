@@ -3,6 +3,7 @@ import { isIPv4 } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { connectAddress, isInCluster } from '../clients/connect-address.ts';
 import { type Header, sendRequest, upgradeIfHttps } from '../clients/http-request.ts';
+import { containerEnv } from '../container-env.ts';
 
 interface CallOptions {
   readonly body?: object;
@@ -49,7 +50,7 @@ export async function callApi<T>(
 
 /** A Pod's spec can override the variable, and these programs must never load another server. */
 function findApiserver(): string {
-  const { KUBERNETES_SERVICE_HOST: address = '' } = process.env;
+  const { KUBERNETES_SERVICE_HOST: address = '' } = containerEnv;
   if (isIPv4(address) && isInCluster(address)) return address;
   throw new Error(`KUBERNETES_SERVICE_HOST is "${address}", which isn't in this cluster`);
 }
@@ -62,6 +63,6 @@ function parseResponse(status: number, body: string) {
 
 /** Reads a file from the Pod's ServiceAccount volume, such as `token`. */
 export function readAccountFile(name: string): string {
-  const { POD_FILES = '' } = process.env;
+  const { POD_FILES = '' } = containerEnv;
   return readFileSync(`${POD_FILES}/var/run/secrets/kubernetes.io/serviceaccount/${name}`, 'utf8');
 }

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { containerEnv } from '../container-env.ts';
 import type { callApi } from './call-api.ts';
 
 /** Everything that a program needs from its container. Tests simulate it. */
@@ -12,7 +13,7 @@ export interface ProgramIo {
 }
 
 export const processIo: ProgramIo = {
-  env: process.env,
+  env: containerEnv,
   log: (line) => console.log(line),
   now: () => performance.now(),
   sleep: (ms) => sleep(ms),

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { connect, type NetConnectOpts, type Socket } from 'node:net';
 import { join } from 'node:path';
+import { containerEnv } from '../container-env.ts';
 import { gatewayFile } from '../gateway.ts';
 import { findLeasedPort } from '../leased-port.ts';
 import { findPodHome, inFolder, readPodFile } from './pod-files.ts';
@@ -23,7 +24,7 @@ export function isInCluster(address: string): boolean {
 }
 
 function findOwnAddress(): string | undefined {
-  return readPodFile('hosts').find((fields) => fields.includes(process.env.HOSTNAME ?? ''))?.[0];
+  return readPodFile('hosts').find((fields) => fields.includes(containerEnv.HOSTNAME ?? ''))?.[0];
 }
 
 async function connectViaGateway(home: string, address: string, port: number): Promise<Socket> {

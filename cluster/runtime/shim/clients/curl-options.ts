@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { ConnectionOptions } from 'node:tls';
+import { containerEnv } from '../container-env.ts';
 import { basicAuthorization, type HttpRequest, mergeHeaders } from './http-request.ts';
 import type { Options } from './options.ts';
 
@@ -104,7 +105,7 @@ export function readBody(options: CurlOptions): Buffer | undefined {
 
 /** Loads the CA bundle and the client certificate. Throws if a file is missing. */
 export function readTlsOptions(options: CurlOptions): ConnectionOptions {
-  const ca = options.get('cacert') ?? process.env.CURL_CA_BUNDLE;
+  const ca = options.get('cacert') ?? containerEnv.CURL_CA_BUNDLE;
   const cert = options.get('cert');
   return {
     rejectUnauthorized: !options.has('insecure'),

@@ -1,3 +1,4 @@
+import { containerEnv } from '../container-env.ts';
 import type { Client } from './client.ts';
 import { Options, UnsupportedError } from './options.ts';
 import { lookUpHost } from './resolver.ts';
@@ -13,7 +14,7 @@ export const hostname: Client = {
   async run(args) {
     const options = new Options(table, args);
     if (options.operands.length > 0) throw new Error('you must be root to change the host name');
-    const name = process.env.HOSTNAME;
+    const name = containerEnv.HOSTNAME;
     if (!name)
       throw new UnsupportedError("looking up the Pod's name without the HOSTNAME variable");
     const wantsAddress = options.has('ip-address') || options.has('all-ip-addresses');

@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { containerEnv } from '../container-env.ts';
 
 /**
  * Returns the current Pod's directory, which holds its Unix sockets, or undefined in an isolated
  * Pod.
  */
 export function findPodHome(): string | undefined {
-  const { POD_FILES } = process.env;
+  const { POD_FILES } = containerEnv;
   return POD_FILES && join(POD_FILES, '../..');
 }
 

@@ -3,6 +3,7 @@ import { type ClientName, clientPackages } from '../../images/client-files.ts';
 import { locateProgram } from '../../images/has-program.ts';
 import { imageFolder, wrapperFolder } from '../../images/image-files.ts';
 import { formatInstallCommand } from '../../images/install-command.ts';
+import { containerEnv } from '../container-env.ts';
 import type { Client } from './client.ts';
 import { UnsupportedError, UsageError } from './options.ts';
 
@@ -55,13 +56,13 @@ function runHostProgram(
   const notice = `${name}: the course's simplified ${name} doesn't support ${message}.`;
   const isHostFolder = (folder: string) =>
     !folder.endsWith(wrapperFolder) && !folder.endsWith(imageFolder);
-  const real = locateProgram(name, (process.env.PATH ?? '').split(':').filter(isHostFolder));
+  const real = locateProgram(name, (containerEnv.PATH ?? '').split(':').filter(isHostFolder));
   if (!real) {
     const command = formatInstallCommand(clientPackages[name]);
     console.error(`${notice} To get the real ${name}, run this outside the Pod: ${command}`);
     return undefined;
   }
-  const status = spawnSync(real, args, { stdio: 'inherit' }).status ?? 1;
+  const status = spawnSync(real, args, { stdio: 'inherit', env: containerEnv }).status ?? 1;
   if (status !== 0)
     console.error(`${notice} Ran ${real} instead, which doesn't know about Services.`);
   return status;

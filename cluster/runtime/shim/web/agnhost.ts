@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { setInterval as every } from 'node:timers/promises';
+import { containerEnv } from '../container-env.ts';
 import { agnhostGuestbook } from './agnhost-guestbook.ts';
 import { findAgnhostPort, listAgnhostUdpPorts, nameVariable, parseFlags } from './agnhost-ports.ts';
 import { conversionSite } from './conversion-site.ts';
@@ -44,7 +45,7 @@ const commands: Readonly<
   'dns-server-list': () => console.log(readResolvConf('nameserver').join(',')),
   'dns-suffix': () => console.log(readResolvConf('search').join(',')),
   'entrypoint-tester': (args) =>
-    console.log(`[${[process.env[nameVariable] ?? '/agnhost', ...args].join(' ')}]`),
+    console.log(`[${[containerEnv[nameVariable] ?? '/agnhost', ...args].join(' ')}]`),
   'etc-hosts': () => process.stdout.write(readFileSync('/etc/hosts')),
   'grpc-health-checking': (args, options) => void serveHealth(options, parseFlags(args)),
   'logs-generator': (args) => void generateLogs(parseFlags(args)),

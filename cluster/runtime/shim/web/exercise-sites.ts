@@ -1,3 +1,4 @@
+import { containerEnv } from '../container-env.ts';
 import type { Site } from './site.ts';
 
 /** `http-echo`: responds with the value of its `-text` flag. */
@@ -28,7 +29,7 @@ const colors: Readonly<Record<string, string>> = {
 
 /** `webapp-color`: responds with a page in the configured color. */
 export const colorSite: Site = (_, { name, flags }) => {
-  const color = colors[flags.color ?? process.env.APP_COLOR ?? ''] ?? colors.red;
+  const color = colors[flags.color ?? containerEnv.APP_COLOR ?? ''] ?? colors.red;
   const body = `<!doctype html>\n<title>Hello</title>\n<body style="background: ${color}">\n<h1>Hello from ${name}!</h1>\n</body>\n`;
   return { type: 'text/html', body };
 };

@@ -1,4 +1,5 @@
 import { createSocket } from 'node:dgram';
+import { containerEnv } from '../container-env.ts';
 
 /**
  * Serves the UDP commands of `agnhost netexec`: `hostname`, `echo <text>` and `clientip`.
@@ -12,7 +13,7 @@ export function serveDatagrams(hosts: readonly string[], port: number): void {
       const replies: Readonly<Record<string, string>> = {
         clientip: `${sender.address}:${sender.port}`,
         echo: args.join(' '),
-        hostname: process.env.HOSTNAME ?? '',
+        hostname: containerEnv.HOSTNAME ?? '',
       };
       const reply = replies[command.toLowerCase()];
       if (reply) socket.send(reply, sender.port, sender.address);

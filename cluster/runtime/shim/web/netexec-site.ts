@@ -1,6 +1,7 @@
 import { exec } from 'node:child_process';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
+import { containerEnv } from '../container-env.ts';
 import { handleDial } from './netexec-dial.ts';
 import type { Page, Site } from './site.ts';
 
@@ -55,7 +56,7 @@ const handlers: Readonly<Record<string, (context: HandlerContext) => Page | Prom
 /** Runs a shell command, and responds with its combined output and any error. */
 function runShell(command: string): Promise<Page> {
   return new Promise((resolve) =>
-    exec(`exec 2>&1; ${command}`, (error, output) => {
+    exec(`exec 2>&1; ${command}`, { env: containerEnv }, (error, output) => {
       const reason = error && `exit status ${error.code ?? 1}`;
       const result = { ...(output && { output }), ...(reason && { error: reason }) };
       resolve({ body: JSON.stringify(result) });

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
+import { containerEnv } from '../container-env.ts';
 import { getImageTag, type Host, type Page, type Site } from './site.ts';
 
 type Route = (request: IncomingMessage, host: Host, number: number) => Page | Promise<Page>;
@@ -42,7 +43,7 @@ export function podinfoSite(flags: Host['flags']): Site {
 const info: Route = (_, { name, image, flags }) => {
   const version = getImageTag(image);
   const getUiSetting = (key: string) =>
-    flags[`ui-${key}`] ?? process.env[`PODINFO_UI_${key.toUpperCase()}`];
+    flags[`ui-${key}`] ?? containerEnv[`PODINFO_UI_${key.toUpperCase()}`];
   return json({
     hostname: name,
     version,
@@ -69,7 +70,7 @@ const baseRoutes: Readonly<Record<string, Route>> = {
   '/api/info': info,
   '/delay/N': (_request, _host, delay) => pause(delay * 1000, json({ delay })),
   '/echo': echo,
-  '/env': () => json(Object.entries(process.env).map((pair) => pair.join('='))),
+  '/env': () => json(Object.entries(containerEnv).map((pair) => pair.join('='))),
   '/headers': ({ headersDistinct }) => json(headersDistinct),
   '/metrics': metrics,
   '/panic': () => process.exit(255),

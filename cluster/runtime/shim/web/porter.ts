@@ -2,6 +2,7 @@ import { createServer, type RequestListener } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import { encodePrivateKey, generateKey } from '../../../servers/certificates/authority.ts';
 import { issueCertificate } from '../../../servers/certificates/issue-certificate.ts';
+import { containerEnv } from '../container-env.ts';
 import { getListenAddresses } from './serve-site.ts';
 import type { WebOptions } from './serve-web.ts';
 
@@ -13,7 +14,7 @@ type PorterOptions = Pick<WebOptions, 'image' | 'hosts' | 'sockets'>;
  * method. Upstream: kubernetes test/images/agnhost/porter/porter.go.
  */
 export function servePorts(options: PorterOptions, asJson: boolean): void {
-  for (const [name, value = ''] of Object.entries(process.env)) {
+  for (const [name, value = ''] of Object.entries(containerEnv)) {
     const [, secure, port] = /^SERVE_(?:(TLS)_|TCP_)?PORT_(\d+)$/.exec(name) ?? [];
     if (!port) continue;
     const handler: RequestListener = ({ method }, response) => {

@@ -1,5 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import { containerEnv } from '../container-env.ts';
 import { parseFlags } from './agnhost-ports.ts';
 import { formatAccessLog } from './format-access-log.ts';
 import type { Site } from './site.ts';
@@ -43,7 +44,7 @@ export async function serve(
   // Loaded lazily to save memory, because few servers need it.
   const https = identity && (await import('node:https'));
   const isNginx = image.includes('nginx');
-  const host = { name: process.env.HOSTNAME ?? '', image, flags: parseFlags(args) };
+  const host = { name: containerEnv.HOSTNAME ?? '', image, flags: parseFlags(args) };
   for (const address of getListenAddresses(options)) {
     const handler = async (request: IncomingMessage, response: ServerResponse) => {
       const client = request.socket.remoteAddress ?? '127.0.0.1';

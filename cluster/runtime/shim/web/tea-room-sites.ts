@@ -1,5 +1,7 @@
 // The server and the guests of the `tea-room` goal.
+
 import { setTimeout as sleep } from 'node:timers/promises';
+import { containerEnv } from '../container-env.ts';
 import { connectToPeer } from './outgoing-requests.ts';
 import { getImageTag, type Site } from './site.ts';
 
@@ -47,7 +49,7 @@ export function createGuestsSite(): Site {
  */
 async function placeOrder(path: string): Promise<string> {
   const { sendRequest } = await import('../clients/http-request.ts');
-  const host = process.env.TEA_SERVICE_HOST ?? 'tea';
+  const host = containerEnv.TEA_SERVICE_HOST ?? 'tea';
   const socket = await connectToPeer(host, 80).catch(() => undefined);
   if (!socket) return notTaken;
   const bytesBefore = socket.bytesRead;

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { containerEnv } from '../../container-env.ts';
 import { findFiles } from './load-config.ts';
 
 /** Where an nginx image keeps its files. */
@@ -36,7 +37,7 @@ function renderTemplates(root: string): void {
   for (const template of findFiles(root, '/etc/nginx/templates/*.template')) {
     const text = readFileSync(join(root, template), 'utf8').replace(
       /\$(?:\{(\w+)\}|(\w+))/g,
-      (match, braced, bare) => process.env[braced ?? bare] ?? match,
+      (match, braced, bare) => containerEnv[braced ?? bare] ?? match,
     );
     try {
       writeFileSync(join(root, '/etc/nginx/conf.d', basename(template, '.template')), text);
@@ -50,7 +51,7 @@ function writeBitnamiConfig(root: string): void {
   const path = join(root, layouts.bitnami.main);
   if (existsSync(path)) return;
   const { NGINX_HTTP_PORT_NUMBER: http = 8080, NGINX_HTTPS_PORT_NUMBER: https = 8443 } =
-    process.env;
+    containerEnv;
   const tls = `listen ${https} ssl; ssl_certificate /certs/tls.crt; ssl_certificate_key /certs/tls.key; `;
   // The chart hides the log links behind a volume, and can only copy them there with isolation.
   const text = `error_log /dev/stderr;
