@@ -9,7 +9,6 @@ import { type ExposedPod, exposePod } from '../../test/support/expose-pod.ts';
 import { LiveWorkspace } from '../../test/support/live-workspace.ts';
 import { reportSkipped } from '../../test/support/report-skipped.ts';
 import { ClusterFolder } from './cluster-folder.ts';
-import { readRunningRecord } from './running-record.ts';
 
 const isLinux = process.platform === 'linux';
 const canSwitchUser = isLinux && process.getuid!() === 0;
@@ -37,7 +36,7 @@ async function curl(url: string, user?: number): Promise<string> {
 
 /** Pauses the daemon meanwhile, so that it never sees one of these connections open. */
 async function sendAndClose(url: string, messages: readonly string[]): Promise<void> {
-  const { pid } = readRunningRecord(new ClusterFolder(workspace.root))!;
+  const { pid } = workspace.cluster;
   const { hostname, port } = new URL(url);
   const script = `for message; do printf "$message" > /dev/tcp/${hostname}/${port}; done`;
   process.kill(pid, 'SIGSTOP');

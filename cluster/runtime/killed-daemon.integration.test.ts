@@ -40,6 +40,7 @@ describeBothModes((isolated) => {
       // In an isolated Pod, that process is still a descendant, and has another PID on the host.
       const processes = [...listDescendants(child.pid!), ...(isolated ? [] : [stray])];
       expect(processes.length).toBeGreaterThan(3);
+      expect(stray).toBeGreaterThan(1);
       process.kill(-child.pid!, 'SIGKILL');
       const survivors = () => processes.filter((pid) => existsSync(`/proc/${pid}`));
       await expect.poll(survivors).toEqual([]);

@@ -9,7 +9,7 @@ import { sendSignal } from './shim/send-signal.ts';
 import { TestMachine } from './testing/test-machine.ts';
 
 /** Leaves a process outside the shell's session and tree, and prints its PID. */
-const leaveStray = `(setsid sh -c 'echo $$; exec sleep 600 > /dev/null 2>&1' &) | head -n 1`;
+const leaveStray = `(setsid sh -c 'echo \${$}; exec sleep 600 > /dev/null 2>&1' &) | head -n 1`;
 
 let host: TestMachine;
 beforeEach(() => {
@@ -29,7 +29,7 @@ function track(pid: number): number {
 
 /** Starts a container that leaves a stray process, and returns the PIDs of both. */
 async function runWithStray(): Promise<{ uid: string; main: number; stray: number }> {
-  const uid = host.run({ command: ['sh', '-c', `echo $$; ${leaveStray}; exec sleep 600`] });
+  const uid = host.run({ command: ['sh', '-c', `echo \${$}; ${leaveStray}; exec sleep 600`] });
   await expect.poll(() => host.log(uid)).toMatch(/^\d+\n\d+\n$/);
   const [main, stray] = (await host.log(uid)).trim().split('\n').map(Number).map(track);
   return { uid, main: main!, stray: stray! };

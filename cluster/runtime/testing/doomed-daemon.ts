@@ -6,7 +6,7 @@ import { TestMachine } from './test-machine.ts';
 const harness = new TestMachine({ isolated: process.argv[2] === 'true' });
 const server = harness.run({ image: 'web' });
 const hangingPod = harness.run({ image: 'hang' });
-const script = `(setsid sh -c 'echo $$; exec sleep 600' &); exec sleep 600`;
+const script = `(setsid sh -c 'echo \${$}; exec sleep 600' &); exec sleep 600`;
 const detachingPod = harness.run({ command: ['sh', '-c', script] });
 while (!(await harness.log(detachingPod))) await setTimeout(20);
 const stray = Number(await harness.log(detachingPod));
