@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createTempDir } from '../../../../../test/support/create-temp-dir.ts';
 import { containerEnv } from '../../container-env.ts';
 import { configuredSite } from './configured-site.ts';
