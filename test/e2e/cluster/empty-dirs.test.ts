@@ -81,12 +81,13 @@ for (const { name, useBubblewrap, dropsRoot } of [
       await expect.poll(listPodsWithVolumes).toEqual([]);
     });
 
-    it.runIf(useBubblewrap)('counts files in a directory that nobody can list', async () => {
-      await startRedis('hoarder');
-      const script = 'mkdir -m 300 a; (sleep 1; head -c 6M /dev/zero > a/b) >&- 2>&- & echo OK';
-      await exec('hoarder', script, 'OK');
-      await run('kubectl describe pod hoarder', '…"data" exceeds the limit "5Mi"…');
-      await expect.poll(listPodsWithVolumes).toEqual([]);
-    });
+    if (useBubblewrap)
+      it('counts files in a directory that nobody can list', async () => {
+        await startRedis('hoarder');
+        const script = 'mkdir -m 300 a; (sleep 1; head -c 6M /dev/zero > a/b) >&- 2>&- & echo OK';
+        await exec('hoarder', script, 'OK');
+        await run('kubectl describe pod hoarder', '…"data" exceeds the limit "5Mi"…');
+        await expect.poll(listPodsWithVolumes).toEqual([]);
+      });
   });
 }

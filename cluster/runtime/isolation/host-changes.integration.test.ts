@@ -7,9 +7,13 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { courseRoot } from '../../../grader/index.ts';
 import { isRoot } from '../../../grader/sandbox/host.ts';
-import { reportSkipped } from '../../support/report-skipped.ts';
-import { hasImages, hasPrograms } from '../../support/test-images.ts';
-import { canRunImages, createPod, ImageCluster } from './loaded-images/image-cluster.ts';
+import {
+  canRunImages,
+  createPod,
+  ImageCluster,
+} from '../../../test/e2e/cluster/loaded-images/image-cluster.ts';
+import { reportSkipped } from '../../../test/support/report-skipped.ts';
+import { hasImages, hasPrograms } from '../../../test/support/test-images.ts';
 
 /** Only exists in the cluster's namespace. */
 const marker = '/etc/course-test-overlay';
@@ -106,18 +110,17 @@ describe.skipIf(!canTest).for([
     }
   });
 
-  it.runIf(isIsolated)('still has bash as its shell', async () => {
-    expect(await cluster.exec('supplied', '[[ -n $BASH_VERSION ]] && echo bash')).toBe('bash');
-  });
+  if (isIsolated)
+    it('still has bash as its shell', async () => {
+      expect(await cluster.exec('supplied', '[[ -n $BASH_VERSION ]] && echo bash')).toBe('bash');
+    });
 
-  it.runIf(isIsolated && existsSync('/etc/alternatives/awk'))(
-    'says how to get a program back whose directory was replaced',
-    async () => {
+  if (isIsolated && existsSync('/etc/alternatives/awk'))
+    it('says how to get a program back whose directory was replaced', async () => {
       await expect(cluster.kubectl(['exec', 'supplied', '--', 'awk'])).rejects.toThrow(
         "This computer's /etc/alternatives was replaced after the Pod started",
       );
-    },
-  );
+    });
 
   it(`is joined by a new Pod that ${isIsolated ? 'asks for a restart' : 'runs'}`, async () => {
     await cluster.apply(createPod('new', { image: 'nginx' }, { restartPolicy: 'Never' }));
