@@ -50,6 +50,7 @@ export default {
     'bwrap',
     'mount',
     'nft',
+    'nsenter',
     'umount',
     'kube-controller-manager',
     'prlimit',
