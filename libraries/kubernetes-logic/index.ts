@@ -86,7 +86,11 @@ export {
 } from './narration/write-summary.ts';
 export { bindPod } from './registry/binding.ts';
 export { podGracePeriod } from './registry/pod-grace-period.ts';
-export { gcFinalizers, propagateDeletion } from './registry/propagate-deletion.ts';
+export {
+  chooseFinalizers,
+  gcFinalizers,
+  propagateDeletion,
+} from './registry/propagate-deletion.ts';
 export { readRevision } from './registry/read-revision.ts';
 export { msUntilAvailable } from './workloads/availability.ts';
 export { captureError } from './workloads/capture-error.ts';

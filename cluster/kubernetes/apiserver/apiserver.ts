@@ -5,6 +5,7 @@ import type {
   ClusterRoleBinding,
   ObjectSelection,
   ResourceRegistry,
+  Unstructured,
   User,
 } from 'course/kit';
 import type { MergePatches } from '#apimachinery';
@@ -38,6 +39,7 @@ import { bootstrapCluster, createIfMissing, defaultStorageClass } from './bootst
 import { crdResource } from './catalog/built-in.ts';
 import { Catalog } from './catalog/catalog.ts';
 import { resolveResourceName } from './catalog/resource-names.ts';
+import type { ServedResource } from './catalog/served-resource.ts';
 import { ComponentClient } from './component-client.ts';
 import { CrdCache } from './crd/crd-cache.ts';
 import { CrdController } from './crd/lifecycle/crd-controller.ts';
@@ -248,19 +250,23 @@ export class ApiServer implements Component, ApiBackend {
    * escalation check and admission.
    */
   admit(user: User, resource: ApiResource, writeOptions: WriteOptions = {}): ResourceRegistry {
-    const { dryRun = false, subresource, options = {} } = writeOptions;
+    const { dryRun = false, subresource, options = {}, hooks } = writeOptions;
     const registries = dryRun ? this.#dryRegistries : this.#registries;
     const { auth } = this;
     const grantor = { user, auth, client: registries.client };
     const versioned = registries.inVersion(resource);
     const subresourceFields = getSubresourceFields(resource, subresource);
-    const requester = { user, dryRun, options, requested: resource, ...subresourceFields };
+    const requester = { user, dryRun, options, hooks, requested: resource, ...subresourceFields };
     const admitted = admitWrites(versioned, resource, this.admission, requester);
     const registry = preventEscalation(admitted, resource, grantor);
-    if (dryRun) return createDryRunRegistry(registry);
+    if (dryRun) return createDryRunRegistry(registry, resource, this.clock);
     return isBuiltIn(resource) || this.catalog.customResources.find(resource)
       ? createLoggedRegistry(registry, resource, user.name, this.#log)
       : registry;
+  }
+
+  applyDefaults(resource: ServedResource, object: Unstructured): Unstructured {
+    return this.#registries.applyDefaults(resource, object);
   }
 
   measure(request: WebRequest): FinishRequest | undefined {

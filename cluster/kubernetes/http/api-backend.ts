@@ -4,13 +4,15 @@ import type {
   ObjectSelection,
   RequestInfo,
   ResourceRegistry,
+  Unstructured,
   User,
 } from 'course/kit';
 import type { MergePatches } from '#apimachinery';
 import type { Access } from '../apiserver/access.ts';
-import type { Admission } from '../apiserver/admission/admission.ts';
+import type { Admission, UpdateHooks } from '../apiserver/admission/admission.ts';
 import type { Auth } from '../apiserver/auth/auth.ts';
 import type { Catalog } from '../apiserver/catalog/catalog.ts';
+import type { ServedResource } from '../apiserver/catalog/served-resource.ts';
 import type { Loaders } from '../loaders.ts';
 import type { RequestInfoParser } from './request-info.ts';
 import type { WebRequest, WebResponse } from './web-request.ts';
@@ -25,6 +27,7 @@ export interface WriteOptions {
   readonly subresource?: string;
   /** The query options that are passed to webhooks, such as `fieldManager`. */
   readonly options?: object;
+  readonly hooks?: UpdateHooks;
 }
 
 /**
@@ -49,6 +52,8 @@ export interface ApiBackend {
    * Returns a resource's registry for an authorized user. Writes are logged under that user's name.
    */
   admit(user: User, resource: ApiResource, options?: WriteOptions): ResourceRegistry;
+  /** Fills in the defaults that the real apiserver sets while it decodes an object. */
+  applyDefaults(resource: ServedResource, object: Unstructured): Unstructured;
   /** Runs the admission plugins on objects that are submitted but never stored. */
   readonly admission: Pick<Admission, 'mutate' | 'validate'>;
   /** Starts timing a request. */

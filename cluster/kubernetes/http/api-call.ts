@@ -1,11 +1,4 @@
-import type {
-  ApiResource,
-  RequestInfo,
-  ResourceRegistry,
-  Stored,
-  Unstructured,
-  User,
-} from 'course/kit';
+import type { ApiResource, RequestInfo, ResourceRegistry, User } from 'course/kit';
 import type { ServedResource } from '../apiserver/catalog/served-resource.ts';
 import type { LoadedImages } from '../node/images/loaded-images.ts';
 import type { Metrics } from '../node/metrics/metrics-server.ts';
@@ -35,12 +28,4 @@ export interface ApiCall {
   readonly registry: ResourceRegistry;
   /** Returns another resource's registry for the same user. */
   registryOf(resource: ApiResource): ResourceRegistry;
-}
-
-/** One way to read and write an object: the object itself, or its status or scale subresource. */
-export interface ObjectView {
-  /** Converts a stored object to what the client sees. */
-  show(object: Stored<Unstructured>): Stored<Unstructured>;
-  /** Stores the client's changes and returns the complete object. */
-  store(call: ApiCall, changed: Unstructured): Stored<Unstructured>;
 }

@@ -4,8 +4,10 @@ import {
   type ApiType,
   findFieldType,
   findKindType,
+  getTypeTable,
   listFields,
 } from '#apimachinery';
+import { isSameJson } from './apply/fields/compare-values.ts';
 
 type Fields = Record<string, unknown>;
 
@@ -28,7 +30,13 @@ const zeroValues: Readonly<Record<string, unknown>> = {
  */
 export function normalizeEmptyFields<T extends Unstructured>(object: T): T {
   const type = findBuiltInType(object);
-  return type ? (normalizeFields(object, type) as T) : object;
+  if (type) return normalizeFields(object, type) as T;
+  // Of a custom resource, only the metadata has a Go type.
+  const { metadata } = object;
+  const metadataType = getTypeTable().get('meta/v1.ObjectMeta')!;
+  return metadata
+    ? { ...object, metadata: normalizeFields(metadata as Fields, metadataType) }
+    : object;
 }
 
 /**
@@ -105,11 +113,14 @@ function restoreFields(sent: Fields, stored: Fields, type: ApiType): Fields {
 }
 
 function restoreField(sent: unknown, stored: unknown, field: ApiField): unknown {
-  if (deepEqual(normalizeField(sent, field), normalizeField(stored, field))) return stored;
-  const type = findFieldType(field);
-  if (!type || field.shape === 'map') return sent;
+  if (isSameJson(sent, stored)) return stored;
+  const type = field.shape === 'map' ? undefined : findFieldType(field);
   const restore = (next: unknown, old: unknown) =>
-    isObject(next) ? restoreFields(next, isObject(old) ? old : {}, type) : next;
+    type && isObject(next) ? restoreFields(next, isObject(old) ? old : {}, type) : next;
+  // If both sides have contents, comparing them here would only repeat the work of their fields.
+  const isNested = type && !isEmpty(sent, field) && !isEmpty(stored, field);
+  if (!isNested && deepEqual(normalizeField(sent, field), normalizeField(stored, field)))
+    return stored;
   if (!Array.isArray(sent)) return restore(sent, stored);
   return sent.map((each, i) => restore(each, Array.isArray(stored) ? stored[i] : undefined));
 }

@@ -74,7 +74,8 @@ function updateFinalizers(
   return items.length > 0 ? { ...options, preconditions: { uid } } : undefined;
 }
 
-function chooseFinalizers(finalizers: readonly string[], policy: string): string[] {
+/** Returns the finalizers that an object has once it's deleted with a propagation policy. */
+export function chooseFinalizers(finalizers: readonly string[], policy: string): string[] {
   const others = finalizers.filter((each) => !Object.values<string>(gcFinalizers).includes(each));
   const gcFinalizer = Object.hasOwn(gcFinalizers, policy)
     ? [gcFinalizers[policy as keyof typeof gcFinalizers]]

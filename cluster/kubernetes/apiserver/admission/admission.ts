@@ -2,7 +2,6 @@ import type {
   AdmissionPlugin,
   ApiResource,
   Client,
-  ObjectMeta,
   ResourceName,
   ResourceStrategy,
   Stored,
@@ -22,8 +21,13 @@ export interface Requester
   readonly dryRun: boolean;
   /** Set only on create: the name that the client sent, or '' if it sent none. */
   readonly newName?: string;
-  /** Labels and annotations sent with a status update. They're written after the status. */
-  readonly statusMetadata?: Pick<ObjectMeta, 'labels' | 'annotations'>;
+  readonly hooks?: UpdateHooks | undefined;
+}
+
+/** The steps of a client's update that run inside the registry, as part of the strategy's hooks. */
+export interface UpdateHooks {
+  beforeDefaults?(object: Unstructured): Unstructured;
+  afterAdmission(object: Unstructured, old: Stored<Unstructured>): Unstructured;
 }
 
 export interface AdmissionOptions {
@@ -96,10 +100,15 @@ export class Admission {
       ...strategy,
       default: (input) => {
         const isNew = this.#requester?.newName !== undefined;
-        const object = isNew ? this.#options.calls.preserveIdentity(input) : input;
+        const object = isNew
+          ? this.#options.calls.preserveIdentity(input)
+          : (this.#requester?.hooks?.beforeDefaults?.(input) ?? input);
         return strategy.default?.(object) ?? object;
       },
-      admit: (object, old) => this.#mutateBeforeStore(strategy, object, old),
+      admit: (object, old) => {
+        const admitted = this.#mutateBeforeStore(strategy, object, old);
+        return (old && this.#requester?.hooks?.afterAdmission(admitted, old)) ?? admitted;
+      },
       validate: (object, old) => {
         const view = getSubresourceView(strategy.resource, this.#requester?.subresource);
         const errors = view.validate?.(object, old) ?? strategy.validate?.(object, old) ?? [];
@@ -168,7 +177,7 @@ export class Admission {
 type ObjectRequest = DetailedRequest & { readonly object: Unstructured };
 
 function buildWriteRequest(
-  { newName: _, statusMetadata, ...requester }: Requester,
+  { newName: _, hooks: __, ...requester }: Requester,
   resource: ApiResource,
   object: Unstructured,
   old: Stored<Unstructured> | undefined,
@@ -179,9 +188,7 @@ function buildWriteRequest(
     ...getObjectKey(resource, object),
     operation: old ? 'UPDATE' : 'CREATE',
     resource,
-    object: project(
-      statusMetadata ? { ...object, metadata: { ...object.metadata, ...statusMetadata } } : object,
-    ),
+    object: project(object),
     ...(old && { oldObject: project(old) as Stored<Unstructured> }),
   };
 }

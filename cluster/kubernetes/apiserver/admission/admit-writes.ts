@@ -1,6 +1,5 @@
 import type { ApiResource, ResourceRegistry } from 'course/kit';
 import type { Admission, Requester } from './admission.ts';
-import { statusSubresources } from './subresource-view.ts';
 
 /**
  * For these subresources, admission runs on the object that the client sends, not on the writes it
@@ -25,15 +24,8 @@ export function admitWrites(
       const newName = object.metadata?.name ?? '';
       return admission.runAs({ ...requester, newName }, () => registry.create(object));
     },
-    update(object) {
-      if (statusSubresources.includes(subresource)) return registry.update(object);
-      return admission.runAs(requester, () => registry.update(object));
-    },
-    updateStatus(object) {
-      const { labels, annotations } = object.metadata ?? {};
-      const statusMetadata = { labels, annotations } as NonNullable<Requester['statusMetadata']>;
-      return admission.runAs({ ...requester, statusMetadata }, () => registry.updateStatus(object));
-    },
+    update: (object) => admission.runAs(requester, () => registry.update(object)),
+    updateStatus: (object) => admission.runAs(requester, () => registry.updateStatus(object)),
     delete(namespace, name, options) {
       const { dryRun: _, ...deleteOptions } = options ?? {};
       const deleteRequester = {

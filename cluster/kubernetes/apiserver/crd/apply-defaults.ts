@@ -1,16 +1,24 @@
 import { isObject } from 'course/kit';
 import { findFieldSchema, findItemSchema, type Schema } from './schema.ts';
 
+interface DefaultingOptions {
+  readonly keepsNulls?: boolean;
+}
+
 /**
  * Applies a schema's defaults to a value's missing fields. A null counts as missing unless the
- * schema allows it.
+ * schema allows it. If there's no default, it's dropped, unless `keepsNulls` is set.
  * Upstream: apiextensions-apiserver pkg/apiserver/schema/defaulting.
  */
-export function applyDefaults(value: unknown, schema: Schema): unknown {
+export function applyDefaults(
+  value: unknown,
+  schema: Schema,
+  options: DefaultingOptions = {},
+): unknown {
   const { properties, additionalProperties, items } = schema;
   if (Array.isArray(value)) {
     if (!items) return value;
-    const entries = value.map((each) => applyDefaults(each, findItemSchema(schema)));
+    const entries = value.map((each) => applyDefaults(each, findItemSchema(schema), options));
     return entries.some((each, i) => each !== value[i]) ? entries : value;
   }
   if (!isObject(value) || !(properties || additionalProperties)) return value;
@@ -18,7 +26,7 @@ export function applyDefaults(value: unknown, schema: Schema): unknown {
   const names = additionalProperties ? new Set([...declared, ...Object.keys(value)]) : declared;
   const changes = [...names].flatMap((name): [string, unknown][] => {
     const before = Object.hasOwn(value, name) ? value[name] : undefined;
-    const after = defaultField(before, findFieldSchema(schema, name) ?? {});
+    const after = defaultField(before, findFieldSchema(schema, name) ?? {}, options);
     return after === before ? [] : [[name, after]];
   });
   // Avoid the copy: most objects need no defaults, and some are large.
@@ -28,8 +36,9 @@ export function applyDefaults(value: unknown, schema: Schema): unknown {
 }
 
 /** Returns undefined if the field should be absent. */
-function defaultField(value: unknown, schema: Schema): unknown {
+function defaultField(value: unknown, schema: Schema, options: DefaultingOptions): unknown {
   const { default: fallback, nullable, type } = schema;
   const isMissing = value === undefined || (value === null && type !== undefined && !nullable);
-  return applyDefaults(isMissing ? structuredClone(fallback) : value, schema);
+  if (isMissing && fallback === undefined) return options.keepsNulls ? value : undefined;
+  return applyDefaults(isMissing ? structuredClone(fallback) : value, schema, options);
 }

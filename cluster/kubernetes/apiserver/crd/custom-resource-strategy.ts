@@ -25,12 +25,11 @@ export function customResourceStrategy(
     resource,
     default(object) {
       const schema = findVersion(object, resource, catalog)?.schema?.openAPIV3Schema;
-      const withStatus = restoreStatus(object);
       // This version isn't served, but its objects are still written.
-      if (!schema) return withStatus;
+      if (!schema) return object;
       // Prune here too, because webhooks can add fields that aren't in the schema.
       return applyDefaults(
-        pruneFields(withStatus, withStandardFields(schema), () => {}),
+        pruneFields(object, withStandardFields(schema), () => {}),
         schema,
       ) as Unstructured;
     },
@@ -51,18 +50,6 @@ export function customResourceStrategy(
 const terminatingMessage = 'create not allowed while custom resource definition is terminating';
 
 /**
- * The registry always treats `status` as a subresource. If the CRD has none, the client's status is
- * carried past the registry under this key.
- */
-const clientStatus = Symbol('status');
-
-function restoreStatus(object: Unstructured): Unstructured {
-  if (!(clientStatus in object)) return object;
-  const { [clientStatus]: status, ...rest } = object as Unstructured & { [clientStatus]: unknown };
-  return { ...rest, status };
-}
-
-/**
  * Creates the converter between this version and storage. Without a conversion webhook, versions
  * differ only in `apiVersion` and defaults.
  */
@@ -79,10 +66,7 @@ export function customResourceConverter(
       const { schema } = findVersion(converted, resource, catalog) ?? {};
       return applyDefaults(converted, schema?.openAPIV3Schema ?? {}) as Unstructured;
     },
-    write: (object) =>
-      catalog.find(resource)?.definition?.subresources?.status
-        ? object
-        : ({ ...object, [clientStatus]: object.status } as Unstructured),
+    write: (object) => object,
   };
 }
 

@@ -81,16 +81,26 @@ export interface StrategyContext {
   readonly compiler: ExpressionCompiler;
 }
 
+/** A strategy with a hook that the HTTP layer calls, rather than the registry. */
+export interface ClusterStrategy extends ResourceStrategy {
+  /**
+   * Sets the defaults that the writer of a decoded object owns. That's all of them, except those
+   * that upstream sets later, in an admission plugin or in PrepareForCreate.
+   */
+  defaultDecoded?(object: Unstructured): Unstructured;
+}
+
 /**
  * Returns a built-in resource's strategy: the hooks that the registry runs on each write, in the
  * order `default`, `admit`, `validate`. They combine the resource's own rules with those for all
  * resources. An update is only rejected for errors that the stored object doesn't already have.
  */
-export function getStrategy(resource: ResourceName, context: StrategyContext): ResourceStrategy {
+export function getStrategy(resource: ResourceName, context: StrategyContext): ClusterStrategy {
   const { default: setDefaults, admit, validate, ...rest } = getResourceRules(resource, context);
   const type = apiResources[resource];
   return {
     resource: type,
+    defaultDecoded: (object) => setDefaults?.(object) ?? object,
     ...rest,
     default(object) {
       const typed = dropGeneration(resource, requireType(resource, object));
@@ -120,8 +130,8 @@ export function getStrategy(resource: ResourceName, context: StrategyContext): R
 function getResourceRules(
   resource: ResourceName,
   { lifecycle, registries, serviceNetwork, compiler, clock, findNamespace }: StrategyContext,
-): Partial<ResourceStrategy> {
-  const strategies: Partial<Record<ResourceName, Partial<ResourceStrategy>>> = {
+): Partial<ClusterStrategy> {
+  const strategies: Partial<Record<ResourceName, Partial<ClusterStrategy>>> = {
     apiservices: apiServiceStrategy,
     certificatesigningrequests: certificateRequestStrategy,
     clusterrolebindings: roleBindingStrategy('cluster'),

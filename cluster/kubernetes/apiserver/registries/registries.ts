@@ -23,6 +23,7 @@ import { crdResource } from '../catalog/built-in.ts';
 import type { Catalog } from '../catalog/catalog.ts';
 import { customResourceName, resolveResourceName } from '../catalog/resource-names.ts';
 import type { ServedResource } from '../catalog/served-resource.ts';
+import { applyDefaults } from '../crd/apply-defaults.ts';
 import { convertObjects, hasConversionWebhook } from '../crd/conversion/convert-objects.ts';
 import { type Converter, ConvertingStore } from '../crd/conversion/converting-store.ts';
 import { crdStrategy } from '../crd/crd-strategy.ts';
@@ -32,10 +33,11 @@ import {
 } from '../crd/custom-resource-strategy.ts';
 import { cleanupFinalizer } from '../crd/lifecycle/crd-controller.ts';
 import { getStorageResource } from '../crd/served-resources.ts';
-import { getStrategy } from '../defaults-and-validation/strategies.ts';
+import { type ClusterStrategy, getStrategy } from '../defaults-and-validation/strategies.ts';
 import { convertFieldSelector, createConvertingRegistry } from './converting-registry.ts';
 import { customResourceKeyPrefix, resourceKeyPrefix } from './key-prefixes.ts';
 import { createNamespaceRegistry } from './namespace-registry.ts';
+import { createPlainStatusRegistry } from './plain-status-registry.ts';
 import { PrefixMappingStore } from './prefix-mapping-store.ts';
 
 /** The exercises whose modules the registries are built from. */
@@ -83,6 +85,7 @@ export class Registries {
   readonly client: Client;
   readonly #options: RegistriesOptions;
   readonly #cache = new Map<string, ResourceRegistry>();
+  readonly #strategies = new Map<string, ClusterStrategy>();
 
   constructor(options: RegistriesOptions) {
     this.#options = options;
@@ -115,6 +118,21 @@ export class Registries {
     );
   }
 
+  /** Fills in the defaults that the real apiserver sets while it decodes an object. */
+  applyDefaults(type: ServedResource, object: Unstructured): Unstructured {
+    const { definition, otherVersion } = type;
+    if (definition)
+      return applyDefaults(object, definition.schema?.openAPIV3Schema ?? {}) as Unstructured;
+    const storageType = otherVersion?.storageResource ?? type;
+    const strategy = this.#strategies.getOrInsertComputed(storageType.resource, () =>
+      this.#createStrategy(storageType),
+    );
+    const setDefaults = strategy.defaultDecoded ?? strategy.default!;
+    return otherVersion
+      ? otherVersion.read(setDefaults(otherVersion.write(object)))
+      : setDefaults(object);
+  }
+
   #getOrCreate(
     resource: ServedResource | ApiResource,
     wrap: (store: KeyValueStore) => KeyValueStore,
@@ -145,20 +163,32 @@ export class Registries {
   }
 
   #createRegistry(type: ApiResource, store: KeyValueStore): ResourceRegistry {
-    const { parts, clock, random, newUid, catalog } = this.#options;
+    const { parts, clock, random, newUid } = this.#options;
     const registryOptions = { store, clock, random, newUid, matches: this.#createMatcher(type) };
     const strategy = this.#options.admission.wrapStrategy(this.#createStrategy(type));
     const create = (resourceStrategy: ResourceStrategy) =>
       new parts['apiserver/registry'].Registry(resourceStrategy, registryOptions);
-    const isNamespaces = isBuiltIn(type) && type.resource === 'namespaces';
-    const registry = isNamespaces ? createNamespaceRegistry(strategy, create) : create(strategy);
-    const versioned = isCustomResource(type)
-      ? createConvertingRegistry(registry, customResourceConverter(type, catalog))
-      : registry;
     return propagateDeletion(
-      versioned,
+      this.#adaptRegistry(type, strategy, create),
       type,
       type.group === crdResource.group ? [cleanupFinalizer] : [],
+    );
+  }
+
+  /** Adds what the exercise's registry lacks for Namespaces and custom resources. */
+  #adaptRegistry(
+    type: ApiResource,
+    strategy: ResourceStrategy,
+    create: (strategy: ResourceStrategy) => ResourceRegistry,
+  ): ResourceRegistry {
+    if (isBuiltIn(type) && type.resource === 'namespaces')
+      return createNamespaceRegistry(strategy, create);
+    if (!isCustomResource(type)) return create(strategy);
+    const { catalog } = this.#options;
+    const hasPlainStatus = () => !catalog.find(type)?.definition?.subresources?.status;
+    return createConvertingRegistry(
+      createPlainStatusRegistry(strategy, create, hasPlainStatus),
+      customResourceConverter(type, catalog),
     );
   }
 
@@ -205,7 +235,7 @@ export class Registries {
     };
   }
 
-  #createStrategy(type: ApiResource): ResourceStrategy {
+  #createStrategy(type: ApiResource): ClusterStrategy {
     const findNamespace = (name: string) => findObject(this.client, 'namespaces', '', name);
     const lifecycle = this.#options.parts['controllers/node-lifecycle'];
     const { clock, catalog, compiler, serviceNetwork = defaultServiceNetwork } = this.#options;

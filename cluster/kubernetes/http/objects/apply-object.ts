@@ -1,23 +1,18 @@
-import { ApiError, badRequest } from 'course/kit';
+import { ApiError, badRequest, invalid, type JsonObject, type Unstructured } from 'course/kit';
+import { applyDefaults } from '../../apiserver/crd/apply-defaults.ts';
+import { validateValue } from '../../apiserver/crd/validate-value.ts';
 import { applyObject } from '../../objects/apply/apply-object.ts';
+import type { FieldManager } from '../../objects/apply/field-manager.ts';
+import { checkObject } from '../../objects/decoding/check-object.ts';
+import { type ParsedBody, parseBody } from '../../objects/decoding/parse-body.ts';
 import type { ApiCall } from '../api-call.ts';
-import {
-  type DecodedBody,
-  decodeBody,
-  duplicateFieldsError,
-  findCallType,
-  getFieldValidation,
-  parseJsonBody,
-} from '../decode-body.ts';
+import { duplicateFieldsError, findCallType, getFieldValidation } from '../decode-body.ts';
 import { parseQueryFlag } from '../query-flag.ts';
 import { readBody } from '../read-body.ts';
 import type { WebResponse } from '../web-request.ts';
-import { respondWithObject } from './format-response.ts';
-import { getWriteInfo } from './managed-fields.ts';
-import { normalizeMetadata, validateMetadataUpdate } from './request-metadata.ts';
-import { getUnsupportedWarnings } from './unsupported-warnings.ts';
-import { findApplyView } from './views.ts';
-import { findStored, storeNew } from './write-objects.ts';
+import { normalizeMetadata, requireName } from './request-metadata.ts';
+import { findStored } from './write-objects.ts';
+import { performWrite } from './write-pipeline.ts';
 
 /** Returns true if the request is a server-side apply. */
 export function isApply({ info, request }: Pick<ApiCall, 'info' | 'request'>): boolean {
@@ -27,55 +22,73 @@ export function isApply({ info, request }: Pick<ApiCall, 'info' | 'request'>): b
 
 /** Handles a server-side apply. Creates the object if it doesn't exist. */
 export function handleApply(call: ApiCall): WebResponse {
-  const { object, warnings } = readAppliedObject(call);
-  call.warn(warnings);
-  const view = findApplyView(call);
-  const live = findStored(call);
-  const merged = applyObject({
-    ...getWriteInfo(call),
-    live: live && view.show(live),
-    applied: normalizeMetadata(call, object),
-    force: parseQueryFlag(call.query.get('force')),
+  const force = parseQueryFlag(call.query.get('force'));
+  let merged: Unstructured;
+  return performWrite(call, {
+    stored: findStored(call, true),
+    isApply: true,
+    build(live, fieldManager) {
+      const applied = readApplied(call);
+      requireType(applied, fieldManager);
+      merged = decodeMerged(call, applyObject(fieldManager, { live, applied, force }));
+      requireName(call, merged);
+      return normalizeMetadata(call, merged);
+    },
+    validate: () => rejectNulls(call, merged),
   });
-  if (!live) return storeNew(call, merged);
-  validateMetadataUpdate(call, merged, live);
-  const written = view.store(call, merged);
-  call.warn(getUnsupportedWarnings(call, merged, live));
-  return respondWithObject(call, view.show(written));
 }
 
-/**
- * Parses the applied object. Unknown fields are always rejected, regardless of `fieldValidation`.
- * Throws ApiError 400 or 500.
- * Upstream: structured-merge-diff typed/validate.go.
- */
-function readAppliedObject(call: ApiCall): DecodedBody {
+/** Parses the body without decoding it, because a manager also owns its nulls and zeros. */
+function readApplied(call: ApiCall): Unstructured {
+  const { contentType, body, repeated } = readBody(call);
+  let parsed: ParsedBody;
+  try {
+    parsed = parseBody(contentType, body);
+  } catch (error) {
+    if (error instanceof ApiError) throw error;
+    throw badRequest(`error decoding YAML: ${(error as Error).message}`);
+  }
+  const repeatedInJson = [...parsed.duplicateKeys.values()]
+    .flat()
+    .map((key) => `key ${JSON.stringify(key)} already set in map`);
+  const duplicates = [...repeated, ...repeatedInJson];
   const validation = getFieldValidation(call.query);
-  const { object, warnings } = decodeBody(call, findCallType(call), 'Warn');
-  requireType(call);
-  const unknownFields = warnings.flatMap((each) => /^unknown field "(.*)"$/.exec(each)?.[1] ?? []);
-  if (unknownFields.length > 0) throw unknownFieldsError(call, unknownFields);
-  if (validation === 'Strict' && warnings.length > 0) throw duplicateFieldsError(warnings);
-  return { object, warnings: validation === 'Warn' ? warnings : [] };
+  if (validation === 'Strict' && duplicates.length > 0) throw duplicateFieldsError(duplicates);
+  if (validation === 'Warn') call.warn(duplicates);
+  return parsed.read(undefined);
+}
+
+/** An apply must include `apiVersion` and `kind`, whereas other requests can leave them out. */
+function requireType({ apiVersion, kind }: Unstructured, { empty }: FieldManager): void {
+  if (apiVersion === empty.apiVersion && kind === empty.kind) return;
+  const version = apiVersion?.includes('/') ? apiVersion : `/${apiVersion ?? ''}`;
+  throw badRequest(`invalid object type: ${version}, Kind=${kind ?? ''}`);
+}
+
+/** Throws ApiError 500, as upstream does, for a malformed value such as a quantity. */
+function decodeMerged(call: ApiCall, merged: Unstructured): Unstructured {
+  try {
+    return checkObject(merged as JsonObject, findCallType(call), 'Ignore').object;
+  } catch (error) {
+    const { info, resource } = call;
+    const target = `${info.namespace}/${info.name}; ${resource.apiVersion}, Kind=${resource.kind}`;
+    const message = `failed to convert new object (${target}) to proper version: ${(error as Error).message}`;
+    throw new ApiError({ code: 500, message });
+  }
 }
 
 /**
- * An apply must include `apiVersion` and `kind`, whereas other requests can infer them from the
- * URL.
+ * Throws ApiError 422 for a null that a custom resource's schema neither allows nor replaces with a
+ * default. Other writes drop such nulls while decoding.
  */
-function requireType(call: ApiCall): void {
-  const { apiVersion = '', kind = '' } = parseJsonBody(readBody(call).body);
-  if (apiVersion && kind) return;
-  const version = apiVersion.includes('/') ? apiVersion : `/${apiVersion}`;
-  throw badRequest(`invalid object type: ${version}, Kind=${kind}`);
-}
-
-function unknownFieldsError({ info, resource }: ApiCall, paths: readonly string[]): ApiError {
-  const errors = paths.map((path) => `.${path}: field not declared in schema`);
-  const [first] = errors;
-  const detail =
-    errors.length === 1 ? first : `errors:${errors.map((each) => `\n  ${each}`).join('')}`;
-  const target = `${info.namespace}/${info.name}; ${resource.apiVersion}, Kind=${resource.kind}`;
-  const message = `failed to create typed patch object (${target}): ${detail}`;
-  return new ApiError({ code: 500, message });
+function rejectNulls({ resource, info }: ApiCall, merged: Unstructured): void {
+  const schema = resource.definition?.schema?.openAPIV3Schema;
+  if (!schema || info.subresource === 'scale') return;
+  const { metadata: _, status, ...fields } = merged;
+  const withStatus = resource.definition?.subresources?.status ? fields : { ...fields, status };
+  const written = info.subresource ? { status } : withStatus;
+  const defaulted = applyDefaults(written, schema, { keepsNulls: true });
+  if (applyDefaults(defaulted, schema) === defaulted) return;
+  const errors = validateValue(defaulted, schema).filter(({ badValue }) => badValue === 'null');
+  if (errors.length > 0) throw invalid(resource, info.name, errors);
 }

@@ -8,8 +8,8 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { forbiddenValue } from '#apimachinery';
-import type { ApiCall, ObjectView } from '../api-call.ts';
-import { statusView } from './status.ts';
+import type { ApiCall } from '../api-call.ts';
+import type { UpdateStep } from './prepare-update.ts';
 
 type StoredCsr = Stored<CertificateSigningRequest>;
 type Condition = CertificateSigningRequestCondition;
@@ -20,42 +20,27 @@ type Condition = CertificateSigningRequestCondition;
  * Upstream: kubernetes pkg/registry/certificates/certificates/strategy.go, and
  * plugin/pkg/admission/certificates.
  */
-export const certificateRequestViews: Readonly<Record<string, ObjectView>> = {
-  approval: {
-    show: (object) => object,
-    store(call, changed) {
-      const stored = readStored(call);
-      authorizeForSigner(call, stored, 'approve');
-      const conditions = [...conditionsOf(changed)];
-      return storeStatus(call, changed, { ...stored.status, conditions });
-    },
+export const certificateRequestSteps: Readonly<Record<string, UpdateStep>> = {
+  approval(call, object, old) {
+    const stored = old as unknown as StoredCsr;
+    authorizeForSigner(call, stored, 'approve');
+    const status = { ...stored.status, conditions: [...conditionsOf(object)] };
+    return defaultConditionTimes(call, { ...object, status }, stored);
   },
-  status: {
-    show: (object) => object,
-    store(call, changed) {
-      const stored = readStored(call);
-      const { status = {} } = changed as unknown as StoredCsr;
-      const certificateChanged = status.certificate !== stored.status?.certificate;
-      const failedChanged = hasCondition(changed, 'Failed') !== hasCondition(stored, 'Failed');
-      if (certificateChanged || failedChanged) authorizeForSigner(call, stored, 'sign');
-      const added = ['Approved', 'Denied'].filter(
-        (each) => hasCondition(changed, each) && !hasCondition(stored, each),
-      );
-      if (added.length > 0)
-        throw invalid(call.resource, call.info.name, [
-          forbiddenValue(
-            'status.conditions',
-            `updates may not add a condition of type ${JSON.stringify(added[0])}`,
-          ),
-        ]);
-      return storeStatus(call, changed, status);
-    },
+  status(call, object, old) {
+    const stored = old as unknown as StoredCsr;
+    const { status } = object as unknown as StoredCsr;
+    const certificateChanged = status?.certificate !== stored.status?.certificate;
+    const failedChanged = hasCondition(object, 'Failed') !== hasCondition(stored, 'Failed');
+    if (certificateChanged || failedChanged) authorizeForSigner(call, stored, 'sign');
+    const added = ['Approved', 'Denied'].find(
+      (each) => hasCondition(object, each) && !hasCondition(stored, each),
+    );
+    if (!added) return defaultConditionTimes(call, object, stored);
+    const message = `updates may not add a condition of type ${JSON.stringify(added)}`;
+    throw invalid(call.resource, call.info.name, [forbiddenValue('status.conditions', message)]);
   },
 };
-
-function readStored({ registry, info }: ApiCall): StoredCsr {
-  return registry.get('', info.name) as unknown as StoredCsr;
-}
 
 function conditionsOf(request: object): readonly Condition[] {
   return (request as StoredCsr).status?.conditions ?? [];
@@ -90,15 +75,19 @@ function authorizeForSigner(
   throw forbidden(resource, info.name, message);
 }
 
-/** Stores the status, defaulting each condition's `lastUpdateTime` and `lastTransitionTime`. */
-function storeStatus(call: ApiCall, changed: Unstructured, status: StoredCsr['status']) {
+/** Defaults each condition's `lastUpdateTime` and `lastTransitionTime`. */
+function defaultConditionTimes(
+  call: ApiCall,
+  object: Unstructured,
+  stored: StoredCsr,
+): Unstructured {
+  const { status } = object as unknown as StoredCsr;
   const now = formatTime(call.apiserver.clock.now());
-  const before = conditionsOf(readStored(call));
-  const conditions = conditionsOf({ status }).map((each) => {
+  const before = conditionsOf(stored);
+  const conditions = conditionsOf(object).map((each) => {
     const old = before.find(({ type }) => type === each.type);
     const since = old?.status === each.status ? old.lastTransitionTime : now;
     return { lastUpdateTime: now, lastTransitionTime: since ?? now, ...each };
   });
-  const newStatus = { ...status, ...(conditions.length > 0 && { conditions }) };
-  return statusView.store(call, { ...changed, status: newStatus });
+  return { ...object, status: { ...status, ...(conditions.length > 0 && { conditions }) } };
 }

@@ -1,7 +1,6 @@
 import { ApiError, invalid, type Patch, type Stored, type Unstructured } from 'course/kit';
 import { invalidValue, patchTypedObject } from '#apimachinery';
 import { checkObject } from '../../objects/decoding/check-object.ts';
-import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 import {
   findCallType,
@@ -12,8 +11,7 @@ import {
 } from '../decode-body.ts';
 import type { WebResponse } from '../web-request.ts';
 import { normalizeMetadata } from './request-metadata.ts';
-import { findView } from './views.ts';
-import { storeChanged } from './write-objects.ts';
+import { performWrite } from './write-pipeline.ts';
 
 const patchTypes: Readonly<Record<string, Patch['type']>> = {
   'application/json-patch+json': 'json',
@@ -21,14 +19,17 @@ const patchTypes: Readonly<Record<string, Patch['type']>> = {
   'application/strategic-merge-patch+json': 'strategic',
 };
 
-/** Handles `PATCH`. The read, patch and write are synchronous, so no other write can interleave. */
+/** Handles every `PATCH` except a server-side apply. */
 export function handlePatch(call: ApiCall): WebResponse {
   const patch = readPatch(call);
-  const view = findView(call);
-  const before = view.show(call.registry.get(call.info.namespace, call.info.name));
-  const { object, warnings } = patchView(call, normalizeEmptyFields(before), patch);
-  call.warn(warnings);
-  return storeChanged(call, normalizeMetadata(call, object), before);
+  return performWrite(call, {
+    stored: call.registry.get(call.info.namespace, call.info.name),
+    build(live) {
+      const { object, warnings } = patchView(call, live as Stored<Unstructured>, patch);
+      call.warn(warnings);
+      return normalizeMetadata(call, object);
+    },
+  });
 }
 
 function readPatch({ request }: ApiCall): Patch {

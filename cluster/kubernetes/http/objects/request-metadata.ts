@@ -1,13 +1,5 @@
-import {
-  ApiError,
-  badRequest,
-  invalid,
-  type ObjectMeta,
-  type Stored,
-  type Unstructured,
-} from 'course/kit';
+import { badRequest, invalid, type ObjectMeta, type Stored, type Unstructured } from 'course/kit';
 import { immutableFieldMessage, invalidValue } from '#apimachinery';
-import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
 import { findUnqualifiedFinalizers } from '../../apiserver/defaults-and-validation/fields/metadata.ts';
 import {
   forbiddenIf,
@@ -53,33 +45,12 @@ function dedupOwnerReferences({ warn }: ApiCall, metadata: ObjectMeta): ObjectMe
   };
 }
 
-/**
- * Throws ApiError 500, as upstream does, if a new object has a resourceVersion. Dry runs allow it.
- */
-export function validateNewMetadata(call: ApiCall, { metadata = {} }: Unstructured): void {
-  const message = 'resourceVersion should not be set on objects to be created';
-  if (metadata.resourceVersion && !call.query.get('dryRun'))
-    throw new ApiError({ code: 500, message });
-  warnAboutUnqualifiedFinalizers(call, metadata.finalizers);
-}
-
-/**
- * Throws ApiError 400 or 422 if a PUT lacks the name or a required resourceVersion.
- * Upstream: apiserver pkg/registry/generic/registry/store.go.
- */
-export function validateUpdateTarget(
-  { info, resource }: ApiCall,
-  { metadata = {} }: Unstructured,
-): void {
-  if (!metadata.name)
-    throw badRequest(
-      `the name of the object (${info.name} based on URL) was undeterminable: name must be provided`,
-    );
-  if (metadata.resourceVersion || info.subresource === 'scale') return;
-  if (!hasRestBehavior(resource, 'needsVersion')) return;
-  throw invalid({ group: resource.group, kind: resource.resource }, info.name, [
-    invalidValue('metadata.resourceVersion', 0, 'must be specified for an update'),
-  ]);
+/** Throws ApiError 400 if the object of a PUT or an apply has no name. */
+export function requireName({ info }: ApiCall, { metadata }: Unstructured): void {
+  if (metadata?.name) return;
+  throw badRequest(
+    `the name of the object (${info.name} based on URL) was undeterminable: name must be provided`,
+  );
 }
 
 /**
@@ -90,12 +61,9 @@ export function validateUpdateTarget(
 export function validateMetadataUpdate(call: ApiCall, sent: Unstructured, before: Stored): void {
   const next = sent.metadata ?? {};
   const old = before.metadata;
-  const isStale = next.resourceVersion && next.resourceVersion !== old.resourceVersion;
-  // A stale update gets a conflict from the registry instead.
-  if (isStale || call.info.subresource) return;
   const added = next.finalizers?.filter((name) => !old.finalizers?.includes(name)) ?? [];
   const finalizerMessage = `no new finalizers can be added if the object is being deleted, found new finalizers []string{${added.map((name) => JSON.stringify(name)).join(', ')}}`;
-  const isNewUid = call.info.verb === 'patch' && next.uid && next.uid !== old.uid;
+  const isNewUid = next.uid && next.uid !== old.uid;
   const errors = [
     ...forbiddenIf(old.deletionTimestamp && added[0], 'metadata.finalizers', finalizerMessage),
     ...invalidIf(isNewUid, 'metadata.uid', next.uid, immutableFieldMessage),
@@ -108,7 +76,7 @@ export function validateMetadataUpdate(call: ApiCall, sent: Unstructured, before
 }
 
 /** Upstream: apiextensions-apiserver pkg/registry/customresource/validator.go. */
-function warnAboutUnqualifiedFinalizers(
+export function warnAboutUnqualifiedFinalizers(
   { resource, warn }: ApiCall,
   names: readonly string[] = [],
 ): void {

@@ -1,74 +1,57 @@
-import { notFound } from 'course/kit';
-import type { ApiCall, ObjectView } from '../api-call.ts';
-import { certificateRequestViews } from './certificate-requests.ts';
-import { updateManagedFields } from './managed-fields.ts';
-import { podViews } from './pod-views.ts';
-import { createScaleView, workloadScaleView } from './scale.ts';
-import { statusView } from './status.ts';
+import { badRequest, invalid, type Stored, type Unstructured } from 'course/kit';
+import { validateNonNegative } from '#apimachinery';
+import { toScale, withScale } from '../../apiserver/catalog/scale.ts';
+import type { ScalePaths } from '../../apiserver/crd/crd.ts';
+import { readPath, writePath } from '../../apiserver/crd/scale-paths.ts';
+import { toFieldSet } from '../../objects/apply/fields/field-set.ts';
+import { withParentOwners, withScaleOwners } from '../../objects/apply/scale-owners.ts';
+import type { ApiCall } from '../api-call.ts';
 
-const applyView: ObjectView = {
-  show: (object) => object,
-  store: ({ registry }, changed) => registry.update(changed),
+/** The form in which a request reads and writes its object: as it is, or as a Scale. */
+export interface ObjectView {
+  /** Converts a stored object to what the client sees. */
+  show(stored: Stored<Unstructured>): Stored<Unstructured>;
+  /** Converts a stored object to what a write starts from. */
+  open(stored: Stored<Unstructured>): Unstructured;
+  /** Converts the result of a write back to a whole object. Throws ApiError 400 or 422. */
+  close(changed: Unstructured, stored: Stored<Unstructured>): Unstructured;
+}
+
+const wholeView: ObjectView = {
+  show: (stored) => stored,
+  open: (stored) => stored,
+  close: (changed) => changed,
 };
 
-const objectView: ObjectView = {
-  show: (object) => object,
-  store: (call, changed) => {
-    const { namespace, name } = call.info;
-    return call.registry.update(
-      updateManagedFields(call, call.registry.get(namespace, name), changed),
-    );
-  },
-};
+/** Returns the view for a request's subresource. */
+export function findView({ info, resource }: ApiCall): ObjectView {
+  if (info.subresource !== 'scale') return wholeView;
+  return createScaleView(resource.definition?.subresources?.scale);
+}
 
-const defaultViews: Readonly<Record<string, ObjectView>> = {
-  '': objectView,
-  status: statusView,
-  scale: workloadScaleView,
-  finalize: objectView,
-};
+/** Stands in for the replica count of a custom resource that has none, until a write sets it. */
+const missingReplicas = -(2 ** 31);
 
-/** Preserves a Namespace's `spec.finalizers`, which can only be changed through `finalize`. */
-function preserveFinalizers(view: ObjectView): ObjectView {
+/** For a custom resource, `paths` are the field paths from its CRD. */
+function createScaleView(paths: ScalePaths | undefined): ObjectView {
+  const path = paths?.specReplicasPath ?? '.spec.replicas';
+  const field = toFieldSet(path.slice(1));
   return {
-    show: view.show,
-    store(call, changed) {
-      const { spec } = call.registry.get('', call.info.name);
-      return view.store(call, { ...changed, spec });
+    show: (stored) => toScale(stored, paths),
+    open(stored) {
+      const counted = writePath(stored, path, readPath(stored, path) ?? missingReplicas);
+      return withScaleOwners(toScale(counted as typeof stored, paths), stored, field);
+    },
+    close(scale, stored) {
+      const replicas = readPath(scale, '.spec.replicas') as number | undefined;
+      if (paths && replicas === missingReplicas)
+        throw badRequest(`the spec replicas field ${JSON.stringify(path)} cannot be empty`);
+      const errors = paths ? [] : validateNonNegative('spec.replicas', replicas);
+      if (errors.length > 0)
+        throw invalid({ group: 'autoscaling', kind: 'Scale' }, stored.metadata.name, errors);
+      const resourceVersion = scale.metadata?.resourceVersion ?? stored.metadata.resourceVersion;
+      const metadata = { ...stored.metadata, resourceVersion };
+      return withParentOwners({ ...withScale(stored, scale, paths), metadata }, scale, field);
     },
   };
-}
-
-/** Views that override the defaults, by resource and subresource. */
-const viewOverrides: Readonly<Record<string, Readonly<Record<string, ObjectView>>>> = {
-  certificatesigningrequests: certificateRequestViews,
-  namespaces: { '': preserveFinalizers(objectView) },
-  pods: podViews(objectView, statusView),
-};
-
-/** Returns the view for a server-side apply, which updates `managedFields` itself. */
-export function findApplyView(call: ApiCall): ObjectView {
-  const { info, resource } = call;
-  if (info.subresource !== '') return findView(call);
-  if (resource.definition) return applyView;
-  if (resource.resource === 'namespaces') return preserveFinalizers(applyView);
-  return (resource.resource === 'pods' && podViews(applyView, statusView)['']) || applyView;
-}
-
-/**
- * Returns the view through which a request reads and writes its object: the whole object or a
- * subresource. Throws ApiError 404.
- */
-export function findView({ info, resource }: ApiCall): ObjectView {
-  const paths = resource.definition?.subresources?.scale;
-  if (paths && info.subresource === 'scale') return createScaleView(paths);
-  const resourceViews = {
-    ...defaultViews,
-    ...(resource.definition ? {} : viewOverrides[resource.resource]),
-  };
-  const view = Object.hasOwn(resourceViews, info.subresource)
-    ? resourceViews[info.subresource]
-    : undefined;
-  if (view) return view;
-  throw notFound(resource, info.name);
 }

@@ -1,39 +1,45 @@
 import { ApiError, badRequest, type Unstructured } from 'course/kit';
-import type { ApiType } from '#apimachinery';
 import { applyConflict } from './conflict.ts';
-import { compareValues } from './fields/compare-values.ts';
-import { type FieldSet, intersect, subtract, union } from './fields/field-set.ts';
-import { findKeyError } from './fields/find-key-error.ts';
+import {
+  type Changes,
+  type FieldManager,
+  findChanges,
+  releaseChanged,
+  stripFields,
+} from './field-manager.ts';
+import { isSameJson } from './fields/compare-values.ts';
+import {
+  type FieldSet,
+  intersect,
+  isEmpty,
+  noFields,
+  subtract,
+  union,
+} from './fields/field-set.ts';
 import { listFields } from './fields/list-fields.ts';
-import { getObjectSchema, type MergeSchema } from './fields/merge-schema.ts';
+import type { MergeSchema } from './fields/merge-schema.ts';
 import { mergeValues } from './fields/merge-values.ts';
 import { pruneFields } from './fields/remove-fields.ts';
+import { validateApplied } from './fields/validate-applied.ts';
 import { listLastApplied, updateLastApplied } from './last-applied.ts';
-import { keepWritable, keepWritableChanges, stripFields } from './ownable-fields.ts';
 import {
   createWriter,
-  isSameWriter,
+  findOwner,
   type Owner,
   readOwners,
   timeField,
   writeOwners,
 } from './owners.ts';
+import { reconcileOwners } from './reconcile-owners.ts';
 import { transferOwnership } from './track-fields.ts';
 
 export interface ApplyRequest {
   /** The stored object, or undefined if it doesn't exist yet. */
   readonly live: Unstructured | undefined;
-  /** The applied configuration, containing only the fields that the client wants to own. */
+  /** The fields that the client wants to own, exactly as it sent them, with nulls and zeros. */
   readonly applied: Unstructured;
-  /** The request's field manager. */
-  readonly manager: string;
   /** Takes over conflicting fields from other managers. */
   readonly force?: boolean;
-  /** Undefined for a custom resource. */
-  readonly type: ApiType | undefined;
-  /** In milliseconds. */
-  readonly now: number;
-  readonly subresource?: string;
 }
 
 /**
@@ -44,52 +50,49 @@ export interface ApplyRequest {
  * keep their timestamps.
  * Upstream: structured-merge-diff merge/update.go, Apply.
  */
-export function applyObject(request: ApplyRequest): Unstructured {
-  const { live, applied, manager, force, type, now, subresource } = request;
-  const schema = getObjectSchema(type);
-  validateApplied(applied, schema);
-  const writer = createWriter(manager, 'Apply', applied.apiVersion, subresource);
-  const owners = findOwners(request);
-  const previousOwner = owners.find((owner) => isSameWriter(owner, writer));
-  const others = owners.filter((owner) => owner !== previousOwner);
-  const fields = keepWritable(listFields(applied, schema), subresource);
+export function applyObject(
+  fieldManager: FieldManager,
+  { live, applied, force }: ApplyRequest,
+): Unstructured {
+  const { manager, empty, subresource, now } = fieldManager;
+  requireValid(applied, fieldManager.schema);
+  const before = writeOwners(live ?? empty, []);
+  const { owners, schema } = reconcileOwners(findOwners(fieldManager, live), before, fieldManager);
+  const writer = createWriter(manager, 'Apply', empty.apiVersion, subresource);
+  const previous = findOwner(owners, writer);
+  const others = owners.filter((owner) => owner !== previous);
+  const fields = fieldManager.filter(listFields(applied, schema));
 
-  const before = writeOwners(live ?? {}, []);
-  const merged = mergeValues(before, applied, schema);
-  const owned = union(fields, ...others.map((owner) => owner.fields));
-  const after = pruneFields(
-    merged,
-    schema,
-    previousOwner?.fields ?? noFields,
-    owned,
-  ) as Unstructured;
+  let after = mergeValues(before, applied, schema) as Unstructured;
+  if (previous && !isEmpty(subtract(previous.fields, fields))) {
+    const owned = union(fields, ...others.map((owner) => owner.fields));
+    after = pruneFields(after, schema, previous.fields, owned) as Unstructured;
+  }
 
-  const changes = keepWritableChanges(compareValues(before, after, schema), subresource);
-  const claimed = union(changes.added, changes.modified);
+  const changes = findChanges({ ...fieldManager, schema }, before, after);
+  const isKubectl = manager === 'kubectl';
   if (!force)
-    throwOnConflicts(
-      others,
-      claimed,
-      manager === 'kubectl' ? listLastApplied(before, schema) : noFields,
-    );
+    throwOnConflicts(others, changes, isKubectl ? listLastApplied(before, schema) : noFields);
 
-  const lost = union(claimed, changes.removed);
-  const time = lost.size > 0 ? timeField(now) : previousOwner?.time && { time: previousOwner.time };
-  return writeOwners(manager === 'kubectl' ? updateLastApplied(after, applied) : after, [
-    ...others.map((owner) => ({ ...owner, fields: subtract(owner.fields, lost) })),
+  const time = isSameJson(before, after)
+    ? previous?.time && { time: previous.time }
+    : timeField(now);
+  return writeOwners(isKubectl ? updateLastApplied(after, applied) : after, [
+    ...others.map((owner) => releaseChanged(owner, changes)),
     { ...writer, ...time, fields: stripFields(fields) },
   ]);
 }
 
-const noFields: FieldSet = new Set();
-
-function validateApplied(applied: Unstructured, schema: MergeSchema): void {
+/** Throws ApiError 400 or 500. Unknown fields are rejected regardless of `fieldValidation`. */
+function requireValid(applied: Unstructured, schema: MergeSchema): void {
   if (applied.metadata?.managedFields) throw badRequest('metadata.managedFields must be nil');
-  const keyError = findKeyError(applied, schema);
-  if (!keyError) return;
-  const { apiVersion, kind, metadata: { namespace = '', name = '' } = {} } = applied;
-  const object = `${namespace}/${name}; ${apiVersion}, Kind=${kind}`;
-  const message = `failed to create typed patch object (${object}): ${keyError}`;
+  const errors = validateApplied(applied, schema);
+  if (errors.length === 0) return;
+  const detail = errors.length === 1 ? errors[0] : ['errors:', ...errors].join('\n  ');
+  const { apiVersion = '', kind, metadata } = applied;
+  const version = apiVersion.includes('/') ? apiVersion : `/${apiVersion}`;
+  const object = `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}; ${version}, Kind=${kind}`;
+  const message = `failed to create typed patch object (${object}): ${detail}`;
   throw new ApiError({ code: 500, message });
 }
 
@@ -97,20 +100,23 @@ function validateApplied(applied: Unstructured, schema: MergeSchema): void {
  * Assigns the fields of an untracked object to a placeholder manager, so that the first apply can
  * conflict too.
  */
-function findOwners({ live, type, now }: ApplyRequest): Owner[] {
+function findOwners(fieldManager: FieldManager, live: Unstructured | undefined): Owner[] {
   const owners = readOwners(live) ?? [];
   if (!live || owners.length > 0) return owners;
-  const writer = createWriter('before-first-apply', 'Update', live.apiVersion);
-  return transferOwnership([], writer, { before: undefined, after: live, type }, now);
+  const placeholder = { ...fieldManager, manager: 'before-first-apply' };
+  return transferOwnership(placeholder, [], fieldManager.empty, live);
 }
 
 /**
  * Throws ApiError 409 for conflicts, except on the `allowed` fields, which `kubectl` set with
  * client-side apply.
  */
-function throwOnConflicts(others: readonly Owner[], claimed: FieldSet, allowed: FieldSet): void {
+function throwOnConflicts(others: readonly Owner[], changes: Changes, allowed: FieldSet): void {
   const conflicts = others
-    .map((owner) => ({ owner, fields: subtract(intersect(owner.fields, claimed), allowed) }))
-    .filter(({ fields }) => fields.size > 0);
+    .map((owner) => {
+      const contested = intersect(owner.fields, changes.seenBy(owner).changed);
+      return { owner, fields: subtract(contested, allowed) };
+    })
+    .filter(({ fields }) => !isEmpty(fields));
   if (conflicts.length > 0) throw applyConflict(conflicts);
 }

@@ -1,6 +1,6 @@
 import { ApiError } from 'course/kit';
-import { type FieldSet, formatPath } from './fields/field-set.ts';
-import type { Owner } from './owners.ts';
+import { type FieldSet, formatPaths } from './fields/field-set.ts';
+import { identifyWriter, type Owner } from './owners.ts';
 
 /** Fields that an apply would change but another manager owns. */
 export interface Conflict {
@@ -14,11 +14,8 @@ export interface Conflict {
  */
 export function applyConflict(conflicts: readonly Conflict[]): ApiError {
   const byManager = conflicts
-    .map(({ owner, fields }) => ({
-      manager: formatOwner(owner),
-      paths: [...fields].sort().map(formatPath),
-    }))
-    .sort((a, b) => (a.manager < b.manager ? -1 : 1));
+    .toSorted((a, b) => (identifyWriter(a.owner) < identifyWriter(b.owner) ? -1 : 1))
+    .map(({ owner, fields }) => ({ manager: formatOwner(owner), paths: formatPaths(fields) }));
   const causes = byManager.flatMap(({ manager, paths }) =>
     paths.map((field) => ({
       reason: 'FieldManagerConflict',

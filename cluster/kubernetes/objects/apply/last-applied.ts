@@ -1,6 +1,6 @@
 import type { Unstructured } from 'course/kit';
-import { compareValues } from './fields/compare-values.ts';
-import { type FieldSet, subtract, union } from './fields/field-set.ts';
+import { compareValues, listDifferences } from './fields/compare-values.ts';
+import { type FieldSet, noFields, subtract } from './fields/field-set.ts';
 import { listFields } from './fields/list-fields.ts';
 import type { MergeSchema } from './fields/merge-schema.ts';
 
@@ -14,9 +14,8 @@ const annotation = 'kubectl.kubernetes.io/last-applied-configuration';
 export function listLastApplied(live: Unstructured, schema: MergeSchema): FieldSet {
   const text = live.metadata?.annotations?.[annotation];
   const last = text ? parseObject(text) : undefined;
-  if (!last || last.apiVersion !== live.apiVersion) return new Set();
-  const { added, modified, removed } = compareValues(last, live, schema);
-  return subtract(listFields(last, schema), union(added, modified, removed));
+  if (!last || last.apiVersion !== live.apiVersion) return noFields;
+  return subtract(listFields(last, schema), listDifferences(compareValues(last, live, schema)));
 }
 
 /**

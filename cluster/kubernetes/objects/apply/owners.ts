@@ -1,5 +1,5 @@
 import { formatTime, type ManagedFieldsEntry, type Unstructured } from 'course/kit';
-import { decodeFields, encodeFields, type FieldSet } from './fields/field-set.ts';
+import { type FieldSet, isEmpty } from './fields/field-set.ts';
 
 /** A decoded entry of `metadata.managedFields`: a manager and the fields that it owns. */
 export interface Owner {
@@ -24,10 +24,14 @@ export function createWriter(
   return { manager, operation, apiVersion, ...(subresource && { subresource }) };
 }
 
-/** Decodes an object's `managedFields`. Returns undefined if any entry is invalid. */
+/**
+ * Decodes an object's `managedFields`. Of several entries for one manager, the last counts. Returns
+ * undefined if any entry is invalid.
+ */
 export function readOwners(object: Unstructured | undefined): Owner[] | undefined {
   const entries = object?.metadata?.managedFields ?? [];
-  return entries.every(isValidEntry) ? entries.map(readOwner) : undefined;
+  if (!entries.every(isValidEntry)) return undefined;
+  return [...new Map(entries.map(readOwner).map((each) => [identifyWriter(each), each])).values()];
 }
 
 /**
@@ -36,7 +40,7 @@ export function readOwners(object: Unstructured | undefined): Owner[] | undefine
  */
 export function writeOwners(object: Unstructured, owners: readonly Owner[]): Unstructured {
   const managedFields = owners
-    .filter(({ fields }) => fields.size > 0)
+    .filter(({ fields }) => !isEmpty(fields))
     .sort(compareOwners)
     .map(writeOwner);
   const { managedFields: _, ...metadata } = object.metadata ?? {};
@@ -46,14 +50,16 @@ export function writeOwners(object: Unstructured, owners: readonly Owner[]): Uns
   };
 }
 
-/** Returns true if both are the same manager. For an apply, the API version doesn't matter. */
-export function isSameWriter(a: Writer, b: Writer): boolean {
-  return (
-    a.manager === b.manager &&
-    a.operation === b.operation &&
-    (a.subresource ?? '') === (b.subresource ?? '') &&
-    (a.operation === 'Apply' || a.apiVersion === b.apiVersion)
-  );
+/** Returns a manager's identity as text. For an apply, the API version isn't part of it. */
+export function identifyWriter({ manager, operation, apiVersion, subresource }: Writer): string {
+  const version = operation === 'Update' ? apiVersion : undefined;
+  return JSON.stringify({ manager, operation, version, subresource: subresource || undefined });
+}
+
+/** Returns the owner that is the same manager as `writer`. */
+export function findOwner(owners: readonly Owner[], writer: Writer): Owner | undefined {
+  const identity = identifyWriter(writer);
+  return owners.find((owner) => identifyWriter(owner) === identity);
 }
 
 /** Returns the `time` field of a `managedFields` entry. */
@@ -66,11 +72,11 @@ function isValidEntry({ operation, apiVersion, fieldsType }: ManagedFieldsEntry)
 }
 
 function readOwner({ fieldsType: _, fieldsV1, ...entry }: ManagedFieldsEntry): Owner {
-  return { ...(entry as Writer), fields: decodeFields(fieldsV1 ?? {}) };
+  return { ...(entry as Writer), fields: (fieldsV1 ?? {}) as FieldSet };
 }
 
 function writeOwner({ fields, ...owner }: Owner): ManagedFieldsEntry {
-  return { ...owner, fieldsType: 'FieldsV1', fieldsV1: encodeFields(fields) };
+  return { ...owner, fieldsType: 'FieldsV1', fieldsV1: fields };
 }
 
 /** Upstream: apimachinery pkg/util/managedfields/internal/managedfields.go, sortEncodedManagedFields. */

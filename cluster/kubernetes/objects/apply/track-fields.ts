@@ -1,79 +1,97 @@
-import type { Unstructured } from 'course/kit';
-import type { ApiType } from '#apimachinery';
-import { compareValues } from './fields/compare-values.ts';
-import { subtract, union } from './fields/field-set.ts';
-import { getObjectSchema } from './fields/merge-schema.ts';
-import { keepWritableChanges, stripFields } from './ownable-fields.ts';
+import type { ManagedFieldsEntry, Unstructured } from 'course/kit';
+import { type FieldManager, findChanges, releaseChanged, stripFields } from './field-manager.ts';
+import { isEmpty, isFieldSet, noFields, union } from './fields/field-set.ts';
 import {
   createWriter,
-  isSameWriter,
+  findOwner,
   type Owner,
   readOwners,
   timeField,
-  type Writer,
   writeOwners,
 } from './owners.ts';
-
-/** Any write other than a server-side apply. */
-export interface TrackedWrite {
-  /** The stored object, or undefined for a create. */
-  readonly before: Unstructured | undefined;
-  /** The object to store. */
-  readonly after: Unstructured;
-  /** The request's field manager. */
-  readonly manager: string;
-  readonly operation: 'Update';
-  /** Undefined for a custom resource. */
-  readonly type: ApiType | undefined;
-  /** In milliseconds. */
-  readonly now: number;
-  readonly subresource?: string;
-}
+import { reconcileOwners } from './reconcile-owners.ts';
 
 /**
- * Updates `metadata.managedFields` for a write. Unchanged fields keep their managers and
- * timestamps.
+ * Returns `after` with its `managedFields` updated for any write other than an apply. `before` is
+ * undefined for a create. Unchanged fields keep their managers and timestamps.
  * Upstream: apimachinery pkg/util/managedfields/internal/fieldmanager.go, Update.
  */
-export function trackFields(write: TrackedWrite): Unstructured {
-  const { before, after, manager, operation, subresource, now } = write;
-  const currentOwners = chooseOwners(write);
+export function trackFields(
+  fieldManager: FieldManager,
+  before: Unstructured | undefined,
+  after: Unstructured,
+): Unstructured {
+  const current = chooseOwners(fieldManager, before, after.metadata?.managedFields);
   // Once its `managedFields` have been cleared, an object isn't tracked again until the next apply.
-  if (before && currentOwners.length === 0) return writeOwners(after, []);
-  const writer = createWriter(manager, operation, after.apiVersion, subresource);
-  return writeOwners(after, transferOwnership(currentOwners, writer, write, now));
+  if (before && current.length === 0) return writeOwners(after, []);
+  const live = before ?? fieldManager.empty;
+  const { owners, schema } = reconcileOwners(current, live, fieldManager);
+  return writeOwners(after, transferOwnership({ ...fieldManager, schema }, owners, live, after));
 }
 
-/** Transfers the fields that a write changes to its writer, and returns the new owners. */
+/** Transfers the fields that a write changes to its manager, and returns the new owners. */
 export function transferOwnership(
-  currentOwners: readonly Owner[],
-  writer: Writer,
-  { before, after, type }: Pick<TrackedWrite, 'before' | 'after' | 'type'>,
-  now: number,
+  fieldManager: FieldManager,
+  current: readonly Owner[],
+  before: Unstructured,
+  after: Unstructured,
 ): Owner[] {
-  const changes = compareValues(before ?? {}, after, getObjectSchema(type));
-  const { added, modified, removed } = keepWritableChanges(changes, writer.subresource);
-  const claimed = stripFields(union(added, modified));
-  const lost = union(added, modified, removed);
-  const owners = currentOwners.map((owner) => ({ ...owner, fields: subtract(owner.fields, lost) }));
-  if (claimed.size === 0) return owners;
-  const previousOwner = owners.find((owner) => isSameWriter(owner, writer));
-  const fields = union(previousOwner?.fields ?? [], claimed);
-  return [
-    ...owners.filter((owner) => owner !== previousOwner),
-    { ...writer, ...timeField(now), fields },
-  ];
+  const { manager, empty, subresource, now } = fieldManager;
+  const changes = findChanges(fieldManager, writeOwners(before, []), writeOwners(after, []));
+  const claimed = stripFields(changes.changed);
+  const owners = current
+    .map((owner) => releaseChanged(owner, changes))
+    .filter(({ fields }) => !isEmpty(fields));
+  if (isEmpty(claimed)) return owners;
+  const writer = createWriter(manager, 'Update', empty.apiVersion, subresource);
+  const previous = findOwner(owners, writer);
+  return capUpdaters([
+    ...owners.filter((owner) => owner !== previous),
+    { ...writer, ...timeField(now), fields: union(previous?.fields ?? noFields, claimed) },
+  ]);
 }
 
 /**
  * Returns the owners to start from. A client may set `managedFields` itself, except through a
  * subresource, and an empty list clears them.
  */
-function chooseOwners({ before, after, subresource }: TrackedWrite): Owner[] {
+function chooseOwners(
+  { subresource }: FieldManager,
+  before: Unstructured | undefined,
+  sent: readonly ManagedFieldsEntry[] | undefined,
+): Owner[] {
   const live = readOwners(before) ?? [];
-  const sent = after.metadata?.managedFields;
   if (subresource || !sent) return live;
   const isReset = sent.every((entry) => Object.keys(entry).length === 0) && sent.length < 2;
   if (isReset) return [];
-  return readOwners(after) ?? live;
+  const owners = readOwners({ metadata: { managedFields: sent } });
+  return owners?.every(({ fields }) => isFieldSet(fields)) ? owners : live;
+}
+
+const maxUpdaters = 10;
+
+/**
+ * Limits the number of Update entries by merging the oldest into one entry for each API version.
+ * Upstream: apimachinery pkg/util/managedfields/internal/capmanagers.go.
+ */
+function capUpdaters(owners: Owner[]): Owner[] {
+  const updaters = owners.filter(({ operation }) => operation === 'Update');
+  let excess = updaters.length - maxUpdaters;
+  if (excess <= 0) return owners;
+  const age = ({ time = '', manager }: Owner) => `${time} ${manager}`;
+  const capped = new Set(owners);
+  const oldestByVersion = new Map<string, Owner>();
+  for (const owner of updaters.sort((a, b) => (age(a) < age(b) ? -1 : 1))) {
+    const oldest = oldestByVersion.getOrInsert(owner.apiVersion, owner);
+    if (oldest === owner || excess === 0) continue;
+    const writer = createWriter('ancient-changes', 'Update', owner.apiVersion);
+    const bucket = findOwner([...capped], writer) ?? oldest;
+    if (bucket === owner || !capped.has(owner)) continue;
+    capped.delete(bucket);
+    capped.delete(owner);
+    const time = owner.time && { time: owner.time };
+    capped.add({ ...writer, ...time, fields: union(bucket.fields, owner.fields) });
+    excess -= 1;
+  }
+  return [...capped];
 }

@@ -5,12 +5,12 @@ import {
   type PodSpec,
   type PodStatus,
   qosClass,
-  type ResourceStrategy,
 } from 'course/kit';
 import { podGracePeriod } from '#kubernetes-logic';
 import type { ClusterParts } from '../../../parts.ts';
 import { each, fields } from '../fields/rules.ts';
 import { forbiddenIf } from '../fields/validators.ts';
+import type { ClusterStrategy } from '../strategies.ts';
 import { applyRuntimeClass } from './apply-runtime-class.ts';
 import { defaultSpecOfPod } from './default-pod-spec.ts';
 import { deriveSpecFromMetadata } from './prepare-pod.ts';
@@ -34,8 +34,12 @@ type Lifecycle = Pick<ClusterParts['controllers/node-lifecycle'], 'defaultTolera
 export function podStrategy(
   { defaultTolerations }: Lifecycle,
   registries: () => Client,
-): Partial<ResourceStrategy> {
+): Partial<ClusterStrategy> {
   return {
+    defaultDecoded: (object) => ({
+      ...object,
+      spec: defaultSpecOfPod((object as Pod).spec ?? { containers: [] }),
+    }),
     default(object) {
       const { spec = { containers: [] }, status, ...pod } = object as Pod;
       const tolerations = defaultTolerations(spec.tolerations);

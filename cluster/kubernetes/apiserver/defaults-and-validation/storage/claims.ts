@@ -7,7 +7,6 @@ import {
   forbidden,
   type PersistentVolumeClaim,
   type PersistentVolumeClaimSpec,
-  type ResourceStrategy,
   type TypedLocalObjectReference,
 } from 'course/kit';
 import { requiredValue, validateEnum } from '#apimachinery';
@@ -22,6 +21,7 @@ import {
   validateOptionalString,
   validateRequiredString,
 } from '../fields/validators.ts';
+import type { ClusterStrategy } from '../strategies.ts';
 import {
   addProtectionFinalizer,
   validateAccessModes,
@@ -34,7 +34,8 @@ import {
  * Defaults and validates PersistentVolumeClaims.
  * Upstream: SetDefaults_PersistentVolumeClaim and ValidatePersistentVolumeClaim.
  */
-export const claimStrategy = (registries: () => Client): Partial<ResourceStrategy> => ({
+export const claimStrategy = (registries: () => Client): Partial<ClusterStrategy> => ({
+  defaultDecoded: (object) => ({ ...defaultClaim(object as PersistentVolumeClaim) }),
   default(object) {
     const claim = defaultClaim(object as PersistentVolumeClaim);
     return {

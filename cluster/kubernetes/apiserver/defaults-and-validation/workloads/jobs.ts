@@ -5,7 +5,6 @@ import {
   type JobSpec,
   matchesLabelSelector,
   type PodTemplateSpec,
-  type ResourceStrategy,
   type StringMap,
   type Unstructured,
 } from 'course/kit';
@@ -15,6 +14,7 @@ import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { errorIf, invalidIf, requiredIf } from '../fields/validators.ts';
 import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
+import type { ClusterStrategy } from '../strategies.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 import { validateJobSpec } from './validate-job-spec.ts';
@@ -28,8 +28,9 @@ const uidLabel = 'batch.kubernetes.io/controller-uid';
  * Upstream: SetDefaults_Job, ValidateJob and generateSelector in
  * pkg/registry/batch/job/strategy.go.
  */
-export const jobStrategy: Partial<ResourceStrategy> = {
-  default: (object) => ({ ...object, spec: defaultJobSpec((object as Job).spec) }),
+export const jobStrategy: Partial<ClusterStrategy> = {
+  default: defaultJob,
+  defaultDecoded: (object) => defaultJobLabels(defaultJob(object)),
   admit(object, old) {
     const spec = (object as Job).spec!;
     if (old || spec.manualSelector) return defaultJobLabels(object);
@@ -73,6 +74,10 @@ function defaultJobSpec(spec: Partial<JobSpec> = {}): JobSpec {
     ...defaultPodFailurePolicy(spec),
     template: defaultPodTemplate(spec.template),
   };
+}
+
+function defaultJob(job: Unstructured): Unstructured {
+  return { ...job, spec: defaultJobSpec((job as Job).spec) };
 }
 
 /** Copies the Pod template's labels to a Job that has none. */

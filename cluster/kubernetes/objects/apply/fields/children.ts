@@ -1,9 +1,12 @@
-import { atomicSchema, type MergeSchema } from './merge-schema.ts';
+import { isObject } from 'course/kit';
+import { atomicSchema, type MergeSchema, untypedSchema } from './merge-schema.ts';
 
 /** An object's field, a map entry or a list item. */
 export interface Child {
   readonly value: unknown;
   readonly schema: MergeSchema;
+  /** True for a field that a struct declares. */
+  readonly isDeclared?: boolean;
   /**
    * True if `value` is an array of items that share one key. That's invalid, but it occurs in real
    * clusters.
@@ -14,54 +17,54 @@ export interface Child {
 /** Keyed by path element. */
 export type Children = ReadonlyMap<string, Child>;
 
-/**
- * Splits a value into its children, or returns undefined if it's atomic. Null fields count as
- * missing.
- */
+/** Splits a value into its children, or returns undefined if it's atomic or null. */
 export function splitValue(value: unknown, schema: MergeSchema): Children | undefined {
-  if (schema.form === 'whole' || typeof value !== 'object' || value === null) return undefined;
-  if (Array.isArray(value)) return schema.form === 'list' ? splitList(value, schema) : undefined;
-  if (schema.form === 'list') return undefined;
-  const fields = Object.entries(value).filter(([, entry]) => entry !== undefined && entry !== null);
-  return new Map(
-    fields.map(([name, entry]) => [`f:${name}`, { value: entry, schema: schema.find(name) }]),
-  );
+  if (schema.isAtomic) return undefined;
+  if (schema.type === 'list') return Array.isArray(value) ? splitList(value, schema) : undefined;
+  if (!isObject(value)) return undefined;
+  const children = new Map<string, Child>();
+  for (const name of Object.keys(value)) {
+    if (value[name] === undefined) continue;
+    const declared = schema.fields?.get(name);
+    children.set(`f:${name}`, {
+      value: value[name],
+      schema: declared ?? schema.element ?? untypedSchema,
+      isDeclared: declared !== undefined,
+    });
+  }
+  return children;
 }
 
 /** Reassembles a list or an object from its children. */
 export function joinChildren(
   children: Iterable<readonly [string, Child]>,
-  isList: boolean,
+  { type }: MergeSchema,
 ): unknown {
   const entries = [...children];
-  if (!isList)
+  if (type !== 'list')
     return Object.fromEntries(entries.map(([name, { value }]) => [name.slice(2), value]));
   return entries.flatMap(([, { value, isRepeated }]) => (isRepeated ? value : [value]));
 }
 
 /** Returns a list item's path element: its keys, or its value if the list has no keys. */
-export function toPathElement(entry: unknown, { keys }: MergeSchema): string {
-  if (keys.length === 0) return `v:${JSON.stringify(entry)}`;
-  const fields = entry as Readonly<Record<string, unknown>>;
-  const values = [...keys].sort().map((key) => [key, fields[key] ?? keyDefaults[key]]);
-  return `k:${JSON.stringify(Object.fromEntries(values))}`;
+export function toPathElement(item: unknown, { keys = [], element }: MergeSchema): string {
+  if (keys.length === 0) return `v:${JSON.stringify(item)}`;
+  const fields = isObject(item) ? item : {};
+  const values: Record<string, unknown> = {};
+  for (const key of keys)
+    values[key] = fields[key] === undefined ? element?.fields?.get(key)?.default : fields[key];
+  return `k:${JSON.stringify(values)}`;
 }
 
-/** Defaults for keys that may be omitted. */
-const keyDefaults: Readonly<Record<string, unknown>> = { protocol: 'TCP' };
-
 function splitList(list: readonly unknown[], schema: MergeSchema): Children {
-  const groups = new Map<string, unknown[]>();
-  for (const entry of list) {
-    const name = toPathElement(entry, schema);
-    groups.set(name, [...(groups.get(name) ?? []), entry]);
+  const children = new Map<string, Child>();
+  for (const [element, items] of Map.groupBy(list, (item) => toPathElement(item, schema))) {
+    children.set(
+      element,
+      items.length === 1
+        ? { value: items[0], schema: schema.element ?? untypedSchema }
+        : { value: items, schema: atomicSchema, isRepeated: true },
+    );
   }
-  return new Map(
-    [...groups].map(([name, entries]) => [
-      name,
-      entries.length === 1
-        ? { value: entries[0], schema: schema.find(name) }
-        : { value: entries, schema: atomicSchema, isRepeated: true },
-    ]),
-  );
+  return children;
 }

@@ -1,64 +1,82 @@
-import { deepEqual } from 'course/kit';
+import { isObject } from 'course/kit';
 import { type Child, type Children, splitValue } from './children.ts';
-import { extendPath } from './field-set.ts';
-import { atomicSchema, type MergeSchema } from './merge-schema.ts';
+import { createNode, type FieldSet, noFields, union } from './field-set.ts';
+import type { MergeSchema } from './merge-schema.ts';
 
-/** The paths at which two objects differ. Each path is in exactly one set. */
+/** The paths at which two objects differ. */
 export interface Comparison {
-  readonly added: ReadonlySet<string>;
-  readonly modified: ReadonlySet<string>;
-  readonly removed: ReadonlySet<string>;
+  /** The paths that were added or modified. */
+  readonly changed: FieldSet;
+  readonly removed: FieldSet;
 }
 
 /**
- * Computes which fields a write adds, modifies and removes.
+ * Computes which fields a write changes and removes.
  * Upstream: structured-merge-diff typed/compare.go.
  */
 export function compareValues(before: unknown, after: unknown, schema: MergeSchema): Comparison {
-  const comparison = {
-    added: new Set<string>(),
-    modified: new Set<string>(),
-    removed: new Set<string>(),
-  };
-  compare(before, after, schema, '', (kind, path) => path !== '' && comparison[kind].add(path));
-  return comparison;
+  return compareChildren(splitValue(before, schema), splitValue(after, schema));
 }
 
-type Report = (kind: keyof Comparison, path: string) => void;
-
-function compare(
-  before: unknown,
-  after: unknown,
-  schema: MergeSchema,
-  path: string,
-  report: Report,
-) {
-  const oldChildren = splitValue(before, schema);
-  const newChildren = splitValue(after, schema);
-  const isAtomic = (before !== undefined && !oldChildren) || (after !== undefined && !newChildren);
-  if (!isAtomic && (oldChildren?.size || newChildren?.size))
-    compareChildren(oldChildren, newChildren, path, report);
-  else if (before !== undefined && after !== undefined && !deepEqual(before, after))
-    report('modified', path);
-  if (before === undefined) report('added', path);
-  else if (after === undefined) report('removed', path);
-}
-
-function compareChildren(
-  oldChildren: Children | undefined,
-  newChildren: Children | undefined,
-  path: string,
-  report: Report,
-) {
-  for (const element of new Set([...(oldChildren?.keys() ?? []), ...(newChildren?.keys() ?? [])])) {
-    const before = oldChildren?.get(element);
-    const after = newChildren?.get(element);
-    const schema = findCommonSchema(before, after);
-    compare(before?.value, after?.value, schema, extendPath(path, element), report);
+/** Compares JSON exactly. The kit's `deepEqual` treats null, `[]` and a missing field as equal. */
+export function isSameJson(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((item, i) => isSameJson(item, b[i]));
+  if (!isObject(a) || !isObject(b)) return false;
+  for (const name in a) {
+    if (!isSameJson(a[name], Object.hasOwn(b, name) ? b[name] : undefined)) return false;
   }
+  for (const name in b) {
+    if (b[name] !== undefined && !Object.hasOwn(a, name)) return false;
+  }
+  return true;
 }
 
-function findCommonSchema(before: Child | undefined, after: Child | undefined): MergeSchema {
-  if (before?.isRepeated || after?.isRepeated) return atomicSchema;
-  return (after ?? before)?.schema ?? atomicSchema;
+function compareChildren(before: Children | undefined, after: Children | undefined): Comparison {
+  const changed: Record<string, FieldSet> = {};
+  const removed: Record<string, FieldSet> = {};
+  for (const [element, child] of after ?? []) {
+    const old = before?.get(element);
+    if (old && isSameJson(old.value, child.value)) continue;
+    const nodes = old ? compareChild(old, child) : { changed: listAll(child) };
+    if (nodes.changed) changed[element] = nodes.changed;
+    if (nodes.removed) removed[element] = nodes.removed;
+  }
+  for (const [element, old] of before ?? []) {
+    if (!after?.has(element)) removed[element] = listAll(old);
+  }
+  return { changed, removed };
+}
+
+interface ComparedNodes {
+  readonly changed: FieldSet | undefined;
+  readonly removed?: FieldSet | undefined;
+}
+
+/** Compares two values that are known to differ. */
+function compareChild(before: Child, after: Child): ComparedNodes {
+  if (before.isRepeated !== after.isRepeated)
+    return { changed: listAll(after), removed: listAll(before) };
+  const old = splitValue(before.value, before.schema);
+  const next = splitValue(after.value, after.schema);
+  // Next to a map or a list that has children, null counts as an empty one.
+  const isLeaf = (!old && before.value !== null) || (!next && after.value !== null);
+  const isModified = isLeaf || !(old?.size || next?.size);
+  const { changed, removed } = compareChildren(old, next);
+  return { changed: createNode(isModified, changed), removed: createNode(false, removed) };
+}
+
+/** Returns the node that contains a child and everything in it. */
+function listAll({ value, schema }: Child): FieldSet {
+  const children = splitValue(value, schema);
+  if (!children?.size) return noFields;
+  const node: Record<string, FieldSet> = { '.': noFields };
+  for (const [element, child] of children) node[element] = listAll(child);
+  return node;
+}
+
+/** Returns every path at which the objects differ. */
+export function listDifferences({ changed, removed }: Comparison): FieldSet {
+  return union(changed, removed);
 }

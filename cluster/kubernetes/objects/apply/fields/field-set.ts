@@ -1,97 +1,162 @@
 /**
- * A set of field paths. A path is a sequence of elements, such as `f:spec` and `f:replicas`. List
- * items are `k:{"name":"web"}` or `v:"text"`.
- * Upstream: structured-merge-diff fieldpath/serialize-pe.go.
+ * A set of field paths, in the form that `fieldsV1` stores: a tree of path elements, such as
+ * `f:spec`, `k:{"name":"web"}` for a list item or `v:"text"` for a set's value. A path is in the set
+ * if its node is empty or has the key `.`. The operations share the subtrees that they don't change.
+ * Upstream: structured-merge-diff fieldpath/set.go and serialize.go.
  */
-export type FieldSet = ReadonlySet<string>;
-
-/** Can't occur in a field name or in JSON. */
-const separator = '\0';
-
-/** Appends an element to a path. The root path is ''. */
-export function extendPath(path: string, element: string): string {
-  return path === '' ? element : `${path}${separator}${element}`;
+export interface FieldSet {
+  readonly [element: string]: FieldSet;
 }
 
-/** Builds a path, as in `joinPath('f:metadata', 'f:name')`. */
-export function joinPath(...elements: readonly string[]): string {
-  return elements.join(separator);
+export const noFields: FieldSet = {};
+
+const self = '.';
+const onlySelf: FieldSet = { [self]: noFields };
+
+export function isEmpty(set: FieldSet): boolean {
+  for (const _ in set) return false;
+  return true;
 }
 
-/** Returns true if `path` is `outer` or one of its descendants. */
-export function isWithin(path: string, outer: string): boolean {
-  return path === outer || path.startsWith(outer + separator);
+/** Returns true if a node's own path is in the set, rather than only paths below it. */
+export function isMember(node: FieldSet): boolean {
+  return self in node || isEmpty(node);
 }
 
-export function union(...sets: readonly Iterable<string>[]): FieldSet {
-  return new Set(sets.flatMap((set) => [...set]));
+/** Returns the elements directly below a node. */
+export function listElements(node: FieldSet): string[] {
+  return Object.keys(node).filter((element) => element !== self);
+}
+
+/** Builds a node from the paths below it. Returns undefined if it would contain no path. */
+export function createNode(includesSelf: boolean, below: FieldSet): FieldSet | undefined {
+  if (isEmpty(below)) return includesSelf ? noFields : undefined;
+  return includesSelf ? { ...onlySelf, ...below } : below;
+}
+
+/** Builds a set by replacing each node directly below `set`. Undefined drops the node. */
+export function mapNodes(
+  set: FieldSet,
+  replace: (node: FieldSet, element: string) => FieldSet | undefined,
+): FieldSet {
+  const result: Record<string, FieldSet> = {};
+  for (const element of listElements(set)) {
+    const node = replace(set[element]!, element);
+    if (node) result[element] = node;
+  }
+  return result;
+}
+
+/** Builds a set from paths of field names, such as `metadata.labels`. */
+export function toFieldSet(...paths: readonly string[]): FieldSet {
+  const nest = (below: FieldSet, name: string): FieldSet => ({ [`f:${name}`]: below });
+  return union(...paths.map((path) => path.split('.').reduceRight(nest, noFields)));
+}
+
+export function union(...sets: readonly FieldSet[]): FieldSet {
+  return sets.reduce(unionPair, noFields);
+}
+
+function unionPair(a: FieldSet, b: FieldSet): FieldSet {
+  if (isEmpty(a)) return b;
+  if (isEmpty(b)) return a;
+  const result = { ...a };
+  for (const element in b) {
+    const isShared = element !== self && element in a;
+    result[element] = isShared ? combineNodes(a[element]!, b[element]!, unionPair)! : b[element]!;
+  }
+  return result;
 }
 
 export function subtract(set: FieldSet, other: FieldSet): FieldSet {
-  return new Set([...set].filter((path) => !other.has(path)));
+  const shared = Object.keys(other).filter((element) => element in set);
+  if (shared.length === 0) return set;
+  const result = { ...set };
+  for (const element of shared) {
+    const rest = element !== self && combineNodes(set[element]!, other[element]!, subtract);
+    if (rest) result[element] = rest;
+    else delete result[element];
+  }
+  return result;
 }
 
 export function intersect(set: FieldSet, other: FieldSet): FieldSet {
-  return new Set([...set].filter((path) => other.has(path)));
-}
-
-/** Returns all ancestors of the paths in a set. */
-export function listAncestors(set: FieldSet): FieldSet {
-  const ancestors = new Set<string>();
-  for (const path of set) {
-    for (
-      let end = path.lastIndexOf(separator);
-      end > 0;
-      end = path.lastIndexOf(separator, end - 1)
-    ) {
-      const ancestor = path.slice(0, end);
-      // Its own ancestors have been added already.
-      if (ancestors.has(ancestor)) break;
-      ancestors.add(ancestor);
-    }
+  const result: Record<string, FieldSet> = {};
+  for (const element in other) {
+    if (!(element in set)) continue;
+    const node =
+      element === self ? noFields : combineNodes(set[element]!, other[element]!, intersect);
+    if (node) result[element] = node;
   }
-  return ancestors;
+  return result;
 }
 
-interface FieldTree {
-  [element: string]: FieldTree;
+/** Runs a set operation on two nodes, whose own paths it sees as the element `.`. */
+function combineNodes(
+  a: FieldSet,
+  b: FieldSet,
+  operation: (a: FieldSet, b: FieldSet) => FieldSet,
+): FieldSet | undefined {
+  const node = operation(isEmpty(a) ? onlySelf : a, isEmpty(b) ? onlySelf : b);
+  const { length } = Object.keys(node);
+  if (length === 0) return undefined;
+  return length === 1 && self in node ? noFields : node;
+}
+
+/** Removes the paths in `roots` and everything below them. */
+export function excludeSubtrees(set: FieldSet, roots: FieldSet): FieldSet {
+  return mapNodes(set, (node, element) => {
+    const root = roots[element];
+    if (!root) return node;
+    return isMember(root) ? undefined : createNode(isMember(node), excludeSubtrees(node, root));
+  });
+}
+
+/** Keeps only the paths that lead to or start with one in `roots`. `f:*` matches any element. */
+export function includeSubtrees(set: FieldSet, roots: FieldSet): FieldSet {
+  return mapNodes(set, (node, element) => {
+    const root = roots[element] ?? roots['f:*'];
+    if (!root) return undefined;
+    return isMember(root) ? node : createNode(isMember(node), includeSubtrees(node, root));
+  });
+}
+
+/** Returns true if a client's `fieldsV1` is well-formed. */
+export function isFieldSet(value: unknown): value is FieldSet {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
+  return Object.entries(value).every(([element, node]) => isElement(element) && isFieldSet(node));
+}
+
+function isElement(element: string): boolean {
+  if (!/^[kv]:/.test(element)) return element === self || /^[fi]:/.test(element);
+  try {
+    return JSON.parse(element.slice(2)) !== null;
+  } catch {
+    return false;
+  }
 }
 
 /**
- * Encodes a set as `fieldsV1`. A path that is in the set and also has descendants is marked with a
- * dot.
+ * Formats a set's paths for display, as in `.spec.containers[name="web"].image`. As upstream, each
+ * level lists its own paths before the deeper ones.
  */
-export function encodeFields(set: FieldSet): object {
-  const root: FieldTree = {};
-  const ancestors = listAncestors(set);
-  for (const path of [...set].sort()) {
-    let tree = root;
-    for (const element of path.split(separator)) {
-      tree[element] ??= {};
-      tree = tree[element];
-    }
-    if (ancestors.has(path)) tree['.'] = {};
-  }
-  return root;
+export function formatPaths(set: FieldSet, prefix = ''): string[] {
+  const elements = listElements(set).sort(compareElements);
+  const format = (element: string) => prefix + formatElement(element);
+  return [
+    ...elements.filter((element) => isMember(set[element]!)).map(format),
+    ...elements.flatMap((element) => formatPaths(set[element]!, format(element))),
+  ];
 }
 
-/** Decodes `fieldsV1`. */
-export function decodeFields(fields: object, path = ''): FieldSet {
-  const entries = Object.entries(fields) as [string, object][];
-  if (entries.length === 0) return new Set(path === '' ? [] : [path]);
-  return union(
-    ...entries.map(([element, inner]) =>
-      element === '.' ? [path] : decodeFields(inner, extendPath(path, element)),
-    ),
-  );
+/** Sorts by text, except that numeric keys, such as ports, are sorted by value. */
+function compareElements(a: string, b: string): number {
+  const sortKey = (element: string) =>
+    element.replace(/(?<=^v:|":)\d+/g, (digits) => digits.padStart(20, '0'));
+  return sortKey(a) < sortKey(b) ? -1 : 1;
 }
 
-/** Formats a path for display, as in `.spec.template.spec.containers[name="web"].image`. */
-export function formatPath(path: string): string {
-  return path.split(separator).map(formatElement).join('');
-}
-
-function formatElement(element: string): string {
+export function formatElement(element: string): string {
   const text = element.slice(2);
   if (element.startsWith('f:')) return `.${text}`;
   if (element.startsWith('v:')) return `[=${text}]`;

@@ -1,37 +1,36 @@
-import { splitValue } from './children.ts';
-import { extendPath, type FieldSet } from './field-set.ts';
-import type { MergeSchema } from './merge-schema.ts';
+import { isObject } from 'course/kit';
+import { type Children, splitValue } from './children.ts';
+import { createNode, type FieldSet, isEmpty, isMember, mapNodes, noFields } from './field-set.ts';
+import { findChildSchema, findDeclaredField, type MergeSchema } from './merge-schema.ts';
 
 /**
- * Returns the fields that a manager owns after applying this value: all leaves, and every map entry
- * and list item.
+ * Returns the fields that a manager owns after applying this value: all leaves, nulls and empty
+ * maps, and every map entry and list item.
  * Upstream: structured-merge-diff typed/tofieldset.go.
  */
-export function listFields(value: unknown, schema: MergeSchema, path = ''): FieldSet {
-  const paths = new Set<string>();
-  walk(value, schema, path, (childPath, isOwned) => isOwned && paths.add(childPath));
-  return paths;
+export function listFields(value: unknown, schema: MergeSchema): FieldSet {
+  return listChildren(splitValue(value, schema) ?? new Map());
+}
+
+function listChildren(children: Children): FieldSet {
+  const set: Record<string, FieldSet> = {};
+  for (const [element, { value, schema, isDeclared }] of children) {
+    const below = splitValue(value, schema);
+    const isOwned = !isDeclared || (below?.size === 0 && isObject(value));
+    const node = below ? createNode(isOwned, listChildren(below)) : noFields;
+    if (node) set[element] = node;
+  }
+  return set;
 }
 
 /**
- * Returns all struct fields, whether or not they're leaves. They exist only as long as their
- * contents do.
+ * Adds the struct fields that lead to a set's paths. They exist only as long as their contents do.
+ * Upstream: structured-merge-diff fieldpath/set.go, EnsureNamedFieldsAreMembers.
  */
-export function listNamedFields(value: unknown, schema: MergeSchema): FieldSet {
-  const paths = new Set<string>();
-  walk(value, schema, '', (path, _, isNamed) => isNamed && paths.add(path));
-  return paths;
-}
-
-type Visit = (path: string, isOwned: boolean, isNamed: boolean) => void;
-
-function walk(value: unknown, schema: MergeSchema, path: string, visit: Visit): void {
-  const isNamed = schema.form === 'fields' || schema.form === 'unknown';
-  for (const [element, child] of splitValue(value, schema) ?? []) {
-    const childPath = extendPath(path, element);
-    const grandchildren = splitValue(child.value, child.schema);
-    const isEmptyObject = grandchildren?.size === 0 && !Array.isArray(child.value);
-    visit(childPath, !isNamed || !grandchildren || isEmptyObject, isNamed);
-    walk(child.value, child.schema, childPath, visit);
-  }
+export function withDeclaredParents(set: FieldSet, schema: MergeSchema): FieldSet {
+  return mapNodes(set, (node, element) => {
+    if (isEmpty(node)) return node;
+    const isIncluded = isMember(node) || findDeclaredField(schema, element) !== undefined;
+    return createNode(isIncluded, withDeclaredParents(node, findChildSchema(schema, element)));
+  });
 }

@@ -1,4 +1,5 @@
 import { type Child, type Children, joinChildren, splitValue } from './children.ts';
+import { isSameJson } from './compare-values.ts';
 import type { MergeSchema } from './merge-schema.ts';
 
 /**
@@ -8,13 +9,13 @@ import type { MergeSchema } from './merge-schema.ts';
  */
 export function mergeValues(live: unknown, applied: unknown, schema: MergeSchema): unknown {
   const old = splitValue(live, schema);
-  const appliedChildren = splitValue(applied, schema);
-  if (!old?.size || !appliedChildren) return applied;
-  const isList = Array.isArray(applied);
-  return joinChildren(
-    isList ? mergeLists(old, appliedChildren) : mergeFields(old, appliedChildren),
-    isList,
-  );
+  if (!old?.size) return applied;
+  // Like an empty map or list, null adds nothing to the live one.
+  if (applied === null) return live;
+  const children = splitValue(applied, schema);
+  if (!children) return applied;
+  const merge = schema.type === 'list' ? mergeLists : mergeFields;
+  return joinChildren(merge(old, children), schema);
 }
 
 function mergeFields(old: Children, applied: Children): Iterable<[string, Child]> {
@@ -46,5 +47,6 @@ function mergeLists(old: Children, applied: Children): Iterable<[string, Child]>
 
 function mergeChild(old: Child | undefined, applied: Child): Child {
   if (!old || old.isRepeated) return applied;
+  if (isSameJson(old.value, applied.value)) return old;
   return { ...applied, value: mergeValues(old.value, applied.value, applied.schema) };
 }

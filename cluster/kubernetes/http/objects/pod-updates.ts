@@ -10,7 +10,7 @@ import {
 import { dropNonResizeUpdates } from '../../apiserver/defaults-and-validation/pods/validate-pod-resize.ts';
 import { validatePodStatusUpdate } from '../../apiserver/defaults-and-validation/pods/validate-pod-status.ts';
 import { immutableSpecError } from '../../apiserver/defaults-and-validation/pods/validate-pod-update.ts';
-import type { ObjectView } from '../api-call.ts';
+import type { UpdateStep } from './prepare-update.ts';
 
 /**
  * Returns the Pod to store in place of the one that the client sent, along with any validation
@@ -32,14 +32,14 @@ const podStrategy: UpdateStrategy = (sent, { spec }) => {
 const ephemeralContainersStrategy: UpdateStrategy = ({ metadata, spec }, stored) => [
   {
     ...stored,
-    metadata: { ...stored.metadata, resourceVersion: metadata?.resourceVersion },
+    metadata,
     spec: { ...stored.spec!, ephemeralContainers: spec?.ephemeralContainers },
   },
   [],
 ];
 
 const statusStrategy: UpdateStrategy = (sent, stored) => {
-  const pod = { ...sent, spec: stored.spec, status: defaultStatus(sent.status, stored.status) };
+  const pod = { ...sent, status: defaultStatus(sent.status, stored.status) };
   return [pod, validatePodStatusUpdate(pod, stored.status)];
 };
 
@@ -71,35 +71,27 @@ function keepObservedGeneration<T extends PodStatus | PodCondition>(
   return observedGeneration ? { ...sent, observedGeneration } : sent;
 }
 
+const resizeStrategy: UpdateStrategy = (sent, stored) => [
+  { ...dropNonResizeUpdates(sent, stored), metadata: sent.metadata },
+  [],
+];
+
 /**
- * Builds a Pod's views on top of the generic ones. The registry treats every write as a plain
- * update, so this is where each subresource is restricted to its own fields.
+ * The steps for a Pod, by subresource. The registry treats every write as a plain update, so this
+ * is where each subresource is restricted to its own fields.
  * Upstream: kubernetes pkg/registry/core/pod/strategy.go.
  */
-export function podViews(
-  objectView: ObjectView,
-  statusView: ObjectView,
-): Readonly<Record<string, ObjectView>> {
-  return {
-    '': withStrategy(objectView, podStrategy),
-    ephemeralcontainers: withStrategy(objectView, ephemeralContainersStrategy),
-    resize: withStrategy(objectView, (sent, stored) => [dropNonResizeUpdates(sent, stored), []]),
-    status: withStrategy(statusView, statusStrategy),
-  };
-}
+export const podSteps: Readonly<Record<string, UpdateStep>> = {
+  '': toStep(podStrategy),
+  ephemeralcontainers: toStep(ephemeralContainersStrategy),
+  resize: toStep(resizeStrategy),
+  status: toStep(statusStrategy),
+};
 
-function withStrategy(view: ObjectView, strategy: UpdateStrategy): ObjectView {
-  return {
-    show: view.show,
-    store(call, changed) {
-      const { namespace, name } = call.info;
-      const stored = call.registry.get(namespace, name);
-      const { resourceVersion = stored.metadata.resourceVersion } = changed.metadata ?? {};
-      // A stale resourceVersion gets a conflict before any validation error.
-      if (resourceVersion !== stored.metadata.resourceVersion) return view.store(call, changed);
-      const [pod, errors] = strategy(changed as Pod, stored as Stored<Pod>);
-      if (errors.length > 0) throw invalid(call.resource, name, errors);
-      return view.store(call, { ...pod });
-    },
+function toStep(strategy: UpdateStrategy): UpdateStep {
+  return ({ resource, info }, object, stored) => {
+    const [pod, errors] = strategy(object as Pod, stored as Stored<Pod>);
+    if (errors.length > 0) throw invalid(resource, info.name, errors);
+    return { ...pod };
   };
 }

@@ -1,0 +1,79 @@
+// What a request requires of the stored object. The registry checks this too, but only after the
+// pipeline's other checks, and it doesn't report which precondition failed.
+// Upstream: apiserver pkg/registry/generic/registry/store.go and pkg/registry/rest/delete.go.
+import {
+  ApiError,
+  conflict,
+  type DeleteOptions,
+  invalid,
+  type Stored,
+  type Unstructured,
+} from 'course/kit';
+import { invalidValue } from '#apimachinery';
+import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
+import { resourceKeyPrefix } from '../../apiserver/registries/key-prefixes.ts';
+import type { ApiCall } from '../api-call.ts';
+
+/**
+ * Throws ApiError 409 if a write names an object that no longer exists, and 500, as upstream does,
+ * if a POST has a resourceVersion. Other writes that create an object ignore its resourceVersion.
+ */
+export function checkCreatePreconditions(call: ApiCall, { metadata = {} }: Unstructured): void {
+  const { info, resource, writeOptions } = call;
+  const { uid, resourceVersion } = metadata;
+  if (info.verb === 'update' && uid) throw uidConflict(call, uid, '');
+  if (info.verb === 'patch' && uid) {
+    const message = `uid mismatch: the provided object specified UID ${uid}, and no existing object was found`;
+    throw conflict(resource, info.name, message);
+  }
+  const message = 'resourceVersion should not be set on objects to be created';
+  if (info.verb === 'create' && resourceVersion && !writeOptions.dryRun)
+    throw new ApiError({ code: 500, message });
+}
+
+/**
+ * Throws ApiError 409 if an update is meant for another object or another version of it, and 422 if
+ * it lacks a required resourceVersion. A patch that changes the uid fails validation instead.
+ */
+export function checkUpdatePreconditions(
+  call: ApiCall,
+  { metadata = {} }: Unstructured,
+  stored: Stored,
+): void {
+  const { info, resource } = call;
+  const { uid, resourceVersion } = metadata;
+  const isScale = info.subresource === 'scale';
+  const checksUid = info.verb === 'update' || (isScale && !resource.definition);
+  if (checksUid && uid && uid !== stored.metadata.uid)
+    throw uidConflict(call, uid, stored.metadata.uid);
+  if (resourceVersion && resourceVersion !== stored.metadata.resourceVersion)
+    throw conflict(resource, info.name);
+  if (resourceVersion || isScale || !hasRestBehavior(resource, 'needsVersion')) return;
+  throw invalid({ group: resource.group, kind: resource.resource }, info.name, [
+    invalidValue('metadata.resourceVersion', 0, 'must be specified for an update'),
+  ]);
+}
+
+/** Throws ApiError 409 if a deletion is meant for another object or another version of it. */
+export function checkDeletePreconditions(
+  call: ApiCall,
+  { preconditions }: DeleteOptions,
+  { metadata }: Stored,
+): void {
+  const { group, kind } = call.resource;
+  for (const [field, label, likelyCause] of [
+    ['uid', 'UID', 'deleted and then recreated'],
+    ['resourceVersion', 'ResourceVersion', 'modified'],
+  ] as const) {
+    const expected = preconditions?.[field];
+    if (!expected || expected === metadata[field]) continue;
+    const message = `the ${label} in the precondition (${expected}) does not match the ${label} in record (${metadata[field]}). The object might have been ${likelyCause}`;
+    throw conflict({ group, resource: kind }, metadata.name, message);
+  }
+}
+
+function uidConflict({ resource, info }: ApiCall, expected: string, actual: string): ApiError {
+  const key = resourceKeyPrefix(resource) + [info.namespace, info.name].filter(Boolean).join('/');
+  const message = `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${expected}, UID in object meta: ${actual}`;
+  return conflict(resource, info.name, message);
+}

@@ -1,0 +1,107 @@
+import { isReleased, keepServerFields, type Stored, type Unstructured } from 'course/kit';
+import { statusSubresources } from '../../apiserver/admission/subresource-view.ts';
+import type { FieldManager } from '../../objects/apply/field-manager.ts';
+import { trackFields } from '../../objects/apply/track-fields.ts';
+import { normalizeEmptyFields, restoreEmptyFields } from '../../objects/empty-fields.ts';
+import type { ApiCall } from '../api-call.ts';
+import type { WebResponse } from '../web-request.ts';
+import { createFieldManager } from './field-manager.ts';
+import { respondWithObject } from './format-response.ts';
+import { checkCreatePreconditions, checkUpdatePreconditions } from './preconditions.ts';
+import { finishUpdate, prepareUpdate } from './prepare-update.ts';
+import { warnAboutUnqualifiedFinalizers } from './request-metadata.ts';
+import { getUnsupportedWarnings } from './unsupported-warnings.ts';
+import { findView } from './views.ts';
+
+/** What differs between a create, an update, a patch and an apply. */
+export interface Write {
+  /** The object to replace, or undefined to create one. */
+  readonly stored: Stored<Unstructured> | undefined;
+  /** Returns the new object, decoded. `live` is the stored one as the client would read it. */
+  build(live: Unstructured | undefined, fieldManager: FieldManager): Unstructured;
+  /** True for an apply, whose `build` records the owners, so that it doesn't own the defaults. */
+  readonly isApply?: boolean;
+  /** Runs after the preconditions have been checked. Throws ApiError to reject the new object. */
+  validate?(): void;
+}
+
+/**
+ * Performs a client's write to an object or a subresource, in upstream's order:
+ *
+ * 1. Build the new object and fill in its defaults.
+ * 2. Record the owners of its fields.
+ * 3. Check the preconditions.
+ * 4. Reset the fields that this write can't change.
+ * 5. In the registry, run admission, settle the generation and timestamps, validate, and write once.
+ *
+ * All of it is synchronous, so no other write can interleave.
+ * Upstream: apiserver pkg/endpoints/handlers, create.go, update.go and patch.go.
+ */
+export function performWrite(call: ApiCall, write: Write): WebResponse {
+  const { stored } = write;
+  const view = findView(call);
+  const fieldManager = createFieldManager(call);
+  const live = stored && normalizeEmptyFields(view.open(stored));
+  const sent = write.build(live, fieldManager);
+  const defaulted =
+    call.info.subresource === 'scale' ? sent : call.apiserver.applyDefaults(call.resource, sent);
+  const object = write.isApply ? defaulted : withOwners(fieldManager, live, defaulted);
+
+  if (!stored) {
+    checkCreatePreconditions(call, object);
+    write.validate?.();
+    const created = create(call, object);
+    const warnings = getUnsupportedWarnings(call, sent);
+    return respondWithObject(call, created, { status: 201, warnings });
+  }
+  const whole = view.close(object, stored);
+  checkUpdatePreconditions(call, object, stored);
+  write.validate?.();
+  const updated = update(call, restoreEmptyFields(whole, stored), stored);
+  call.warn(getUnsupportedWarnings(call, sent, stored));
+  return respondWithObject(call, view.show(updated));
+}
+
+/** Fields are tracked in the form that clients see, which differs in its empty values. */
+function withOwners(
+  fieldManager: FieldManager,
+  live: Unstructured | undefined,
+  object: Unstructured,
+): Unstructured {
+  const { managedFields: sent, ...metadata } = object.metadata ?? {};
+  const after = normalizeEmptyFields(object);
+  const withSent = { ...after, metadata: { ...after.metadata, managedFields: sent } };
+  const { managedFields } = trackFields(fieldManager, live, withSent).metadata!;
+  return { ...object, metadata: { ...metadata, ...(managedFields && { managedFields }) } };
+}
+
+function create(call: ApiCall, object: Unstructured): Stored<Unstructured> {
+  const { info, user, apiserver } = call;
+  // An update or a patch that creates the object needs the `create` permission too.
+  // Upstream: apiserver pkg/endpoints/handlers/update.go, withAuthorization.
+  if (info.verb !== 'create') apiserver.auth.requireAccess({ ...info, verb: 'create', user });
+  const { resourceVersion: _, ...metadata } = object.metadata ?? {};
+  warnAboutUnqualifiedFinalizers(call, metadata.finalizers);
+  return call.registry.create({ ...object, metadata });
+}
+
+function update(
+  call: ApiCall,
+  sent: Unstructured,
+  stored: Stored<Unstructured>,
+): Stored<Unstructured> {
+  const { apiserver, user, resource, info, writeOptions } = call;
+  const object = prepareUpdate(call, sent, stored);
+  const { metadata } = keepServerFields(object, stored);
+  // Only the registry's `update` has to remove an object that loses its last finalizer.
+  const isStatus = statusSubresources.includes(info.subresource) && !isReleased({ metadata });
+  const registry = apiserver.admit(user, resource, {
+    ...writeOptions,
+    hooks: {
+      // The registry's `updateStatus` only takes the status, but its owners are in the metadata.
+      ...(isStatus && { beforeDefaults: (input) => ({ ...input, metadata }) }),
+      afterAdmission: (admitted, old) => finishUpdate(call, { sent, admitted, old }),
+    },
+  });
+  return isStatus ? registry.updateStatus(object) : registry.update(object);
+}
