@@ -46,5 +46,8 @@ export function openCourseServer(parts: ClusterParts): Server {
         clock.advance(1000);
       }
     },
+    async nextSecond() {
+      clock.advance(1000);
+    },
   };
 }

@@ -12,6 +12,7 @@ import { countRequests, formatDifferences } from './report.ts';
 import { runCases } from './run-cases.ts';
 import type { Server } from './server.ts';
 import { listSubjects, readSubject, type Subject } from './subject.ts';
+import { compareWrites } from './writes/command.ts';
 
 const options = {
   record: { type: 'boolean' },
@@ -20,6 +21,10 @@ const options = {
   request: { type: 'string', default: '' },
   most: { type: 'string', default: '15' },
   meant: { type: 'boolean' },
+  writes: { type: 'string' },
+  self: { type: 'boolean' },
+  shrink: { type: 'boolean' },
+  keep: { type: 'string' },
 } as const;
 
 /**
@@ -28,6 +33,7 @@ const options = {
  */
 async function main(): Promise<void> {
   const { values, positionals } = parseArgs({ options, allowPositionals: true });
+  if (values.writes !== undefined) return compareWrites(values.writes, values);
   const subjects = chooseSubjects(positionals);
   if (values.record && values.kubeconfig) await record(openKubeconfig(values.kubeconfig), subjects);
   else if (values.record) await recordFromNewApiserver(subjects);

@@ -48,5 +48,9 @@ export function openRealServer(port: number, ca: string, token: string): Server 
         outgoing.on('error', reject).end(body);
       }),
     settle: (seconds) => setTimeout(seconds * 1000),
+    async nextSecond() {
+      const next = (Math.floor(Date.now() / 1000) + 1) * 1000;
+      while (Date.now() < next) await setTimeout(next - Date.now());
+    },
   };
 }

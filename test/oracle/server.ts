@@ -3,7 +3,7 @@ export interface Request {
   readonly method: string;
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
-  readonly body: string;
+  readonly body: string | Uint8Array;
 }
 
 export interface Response {
@@ -18,4 +18,6 @@ export interface Server {
   send(request: Request): Promise<Response>;
   /** Waits for CRDs, policies and webhooks to take effect. */
   settle(seconds: number): Promise<void>;
+  /** Waits until the server's clock shows a later second, without running controllers. */
+  nextSecond(): Promise<void>;
 }
