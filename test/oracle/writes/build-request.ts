@@ -83,6 +83,8 @@ function describeWrite(
       return { method: 'POST', format: 'json', body: manifest };
     case 'update':
       return { method: 'PUT', format: 'json', body: mergeTrees(current ?? {}, manifest) };
+    case 'replace':
+      return { method: 'PUT', format: 'json', body: manifest };
     case 'apply':
       return { method: 'PATCH', format: verb, body: manifest };
     case 'client-apply': {

@@ -1,4 +1,4 @@
-import type { Tree } from '../changes.ts';
+import { applyChanges, type Tree } from '../changes.ts';
 import { listOf, object, oneOf, someOf } from './arbitrary.ts';
 import { conditions, type Kind, stringMap, word } from './kind.ts';
 
@@ -7,6 +7,7 @@ const group = 'writes.example.com';
 const string = { type: 'string' };
 const integer = { type: 'integer' };
 const mapOfStrings = { type: 'object', additionalProperties: string };
+const anyObject = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
 const struct = (properties: Tree) => ({ type: 'object', properties });
 const list = (type: string, items: Tree) => ({
   type: 'array',
@@ -37,7 +38,7 @@ const specSchema = struct({
   atomicStruct: { ...struct({ x: string, y: string }), 'x-kubernetes-map-type': 'atomic' },
   groups: { type: 'object', additionalProperties: struct({ x: string, y: string }) },
   limits: { ...struct({ max: { ...integer, default: 10 }, min: integer }), default: {} },
-  preserved: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+  preserved: anyObject,
   size: { 'x-kubernetes-int-or-string': true },
 });
 
@@ -91,7 +92,17 @@ const subresourceSettings = {
   scale: { specReplicasPath: '.spec.replicas', statusReplicasPath: '.status.replicas' },
 };
 
-function defineKind(name: string, versions: string[], subresources: Kind['subresources']): Kind {
+const schema = struct({ spec: specSchema, status: statusSchema });
+
+/** An earlier version, with one field fewer and another default. */
+const olderSchema = applyChanges(schema, {
+  'properties.spec.properties.enabled': null,
+  'properties.spec.properties.mode.default': 'b',
+});
+
+/** Takes each version's schema. The first version is the one in storage. */
+function defineKind(name: string, schemas: Tree, subresources: Kind['subresources']): Kind {
+  const versions = Object.keys(schemas);
   const plural = `${name.toLowerCase()}s`;
   return {
     name,
@@ -112,7 +123,7 @@ function defineKind(name: string, versions: string[], subresources: Kind['subres
           name: version,
           served: true,
           storage: index === 0,
-          schema: { openAPIV3Schema: struct({ spec: specSchema, status: statusSchema }) },
+          schema: { openAPIV3Schema: schemas[version] },
           subresources: Object.fromEntries(
             subresources.map((each) => [each, subresourceSettings[each]]),
           ),
@@ -123,7 +134,9 @@ function defineKind(name: string, versions: string[], subresources: Kind['subres
 }
 
 export const customKinds: readonly Kind[] = [
-  defineKind('Widget', ['v1'], ['status', 'scale']),
-  defineKind('Gadget', ['v1'], []),
-  defineKind('Gizmo', ['v1', 'v2'], ['status', 'scale']),
+  defineKind('Widget', { v1: schema }, ['status', 'scale']),
+  defineKind('Gadget', { v1: schema }, []),
+  defineKind('Gizmo', { v1: schema, v2: schema }, ['status', 'scale']),
+  defineKind('Sprocket', { v2: schema, v1: olderSchema }, ['status']),
+  defineKind('Blob', { v1: anyObject }, ['status']),
 ];

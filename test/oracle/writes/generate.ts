@@ -1,22 +1,15 @@
 import { type Random, seededRandom } from 'course/kit';
 import type { Tree } from '../changes.ts';
 import { chance, listOf, object, oneOf, pick, someOf } from './arbitrary.ts';
-import { builtInKinds } from './built-in-kinds.ts';
-import { customKinds } from './custom-kinds.ts';
-import { type Kind, stringMap } from './kind.ts';
+import { type Kind, longGracePeriodSeconds, stringMap } from './kind.ts';
+import { chooseKind } from './kinds.ts';
 import { clientSideManager, serverSideManager } from './kubectl.ts';
 import { isMap, mergeTrees } from './patches.ts';
 import type { Sequence, Write } from './sequence.ts';
 
 const managers = ['alpha', 'beta', 'gamma'];
+const manifestVerbs = ['create', 'client-apply', 'replace', 'replace'] as const;
 const otherUid = 'ffffffff-ffff-4fff-8fff-ffffffffffff';
-
-/** The kinds with the most to go wrong appear twice. */
-const kinds = [
-  ...builtInKinds,
-  ...customKinds,
-  ...[...builtInKinds, ...customKinds].filter(({ name }) => /Deployment|Widget/.test(name)),
-];
 
 const owner = (name: string) =>
   object(
@@ -52,7 +45,7 @@ const deleteOptions = object(
 /** Returns the five to eight writes that a seed stands for. */
 export function generateSequence(seed: number): Sequence {
   const random = seededRandom(seed);
-  const kind = pick(random, kinds);
+  const kind = chooseKind(random);
   const generator = new WriteGenerator(random, kind);
   const length = 5 + random.intn(4);
   const writes = [generator.first()];
@@ -84,8 +77,8 @@ class WriteGenerator {
     if (clientApply && this.#chance(0.25)) return [this.#createManifestWrite('client-apply')];
     if (applies.length > 0 && this.#chance(0.2)) return [this.#repeat(pick(this.#random, applies))];
     if (this.#chance(0.09)) return [this.#delete()];
-    if (this.#chance(0.05))
-      return [this.#createManifestWrite(pick(this.#random, ['create', 'client-apply'] as const))];
+    if (this.#chance(0.02)) return [this.#clearOwners()];
+    if (this.#chance(0.1)) return [this.#createManifestWrite(pick(this.#random, manifestVerbs))];
     if (this.#chance(0.55)) return [this.#change('apply')];
     const verbs = ['update', 'update', 'merge-patch', 'json-patch'] as const;
     const isStrategic = this.#chance(this.#kind.definition ? 0.02 : 0.25);
@@ -100,7 +93,11 @@ class WriteGenerator {
   #createManifestWrite(verb: Write['verb']): Write {
     const body = mergeTrees(this.#kind.required, this.#createBody());
     if (verb === 'client-apply') return { verb, manager: clientSideManager, body };
-    return { verb, ...this.#chooseOptions(verb), body: this.#addPreconditions(body, 0.04) };
+    return {
+      verb,
+      ...this.#chooseOptions(verb),
+      body: this.#addPreconditions(body, verb === 'replace' ? 0.6 : 0.04),
+    };
   }
 
   /** A write to an object that probably exists. */
@@ -144,9 +141,18 @@ class WriteGenerator {
     return [apply, { verb: 'migrate', manager: serverSideManager, body: {} }, apply];
   }
 
+  /** Only `[{}]` is meant to clear them. */
+  #clearOwners(): Write {
+    const verb = pick(this.#random, ['update', 'merge-patch', 'apply'] as const);
+    const managedFields = pick(this.#random, [[{}], [{}], [], null]);
+    return { verb, ...this.#chooseOptions(verb), body: { metadata: { managedFields } } };
+  }
+
   #delete(): Write {
     const body = deleteOptions(this.#random);
     if (this.#chance(0.25)) body.preconditions = preconditions(this.#random);
+    if (this.#chance(0.2))
+      body.gracePeriodSeconds = pick(this.#random, [0, longGracePeriodSeconds]);
     const options = this.#chooseOptions('delete');
     return { verb: 'delete', ...options, ...(this.#chance(0.15) && { dryRun: true }), body };
   }
@@ -163,7 +169,7 @@ class WriteGenerator {
 
   #chooseOptions(verb: Write['verb']): Omit<Write, 'verb' | 'body'> {
     const { apiVersions, definition } = this.#kind;
-    const allowsProtobuf = !definition && ['create', 'update', 'delete'].includes(verb);
+    const allowsProtobuf = !definition && ['create', 'update', 'replace', 'delete'].includes(verb);
     return {
       manager: pick(this.#random, managers),
       ...(apiVersions.length > 1 && this.#chance(0.5) && { apiVersion: apiVersions[1] }),
@@ -201,7 +207,7 @@ class WriteGenerator {
       const path = `${parent}/${name}`;
       const hasChildren = ['/metadata', '/spec', '/spec/template'].includes(path);
       if (isMap(value) && (hasChildren || this.#chance(0.4))) return this.#toJsonPatch(value, path);
-      if (String(value).startsWith('$')) return [{ op: 'test', path, value }];
+      if (value === '$uid' || value === '$resourceVersion') return [{ op: 'test', path, value }];
       if (this.#chance(0.1)) return [{ op: 'remove', path }];
       if (Array.isArray(value) && value.length > 0 && this.#chance(0.3))
         return [{ op: 'add', path: `${path}/-`, value: value[0] }];

@@ -15,6 +15,9 @@ export interface Kind {
   readonly definition?: Tree;
 }
 
+/** Never runs out, because a second deletion's outcome would then depend on the clock. */
+export const longGracePeriodSeconds = 10_000_000;
+
 export const word = oneOf('a', 'b');
 export const stringMap = someOf({ x: word, y: oneOf('a', 'b', '') });
 

@@ -6,6 +6,7 @@ const mergeKeys: Readonly<Record<string, readonly string[]>> = {
   containers: ['name'],
   env: ['name'],
   volumes: ['name'],
+  secrets: ['name'],
   ports: ['containerPort', 'port'],
   conditions: ['type'],
   ownerReferences: ['uid'],

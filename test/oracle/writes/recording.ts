@@ -25,7 +25,7 @@ export function readRecording(name: string): Recording {
   const lines = readFileSync(`${directory}/${name}.jsonl`, 'utf8').trim().split('\n');
   const [{ kind }, ...steps] = lines.map((line) => JSON.parse(line));
   return {
-    sequence: { kind, writes: steps.filter((_, index) => index % 2 === 0) },
-    outcomes: steps.filter((_, index) => index % 2 === 1),
+    sequence: { kind, writes: steps.filter((step) => 'verb' in step) },
+    outcomes: steps.filter((step) => 'code' in step),
   };
 }

@@ -1,5 +1,5 @@
-import type { Mismatch } from './compare.ts';
-import type { Sequence, Write } from './sequence.ts';
+import { findMismatch, type Mismatch } from './compare.ts';
+import type { Outcome, Sequence, Write } from './sequence.ts';
 
 const maxDetails = 6;
 const maxSeeds = 12;
@@ -33,4 +33,14 @@ export function formatMismatch({ kind, writes }: Sequence, { index, details }: M
 function formatWrite({ verb, manager, body, ...options }: Write): string {
   const flags = Object.entries(options).map(([name, value]) => (value === true ? name : value));
   return [verb, 'by', manager, ...flags, JSON.stringify(body)].join(' ');
+}
+
+/** Compares the outcomes of a sequence, and returns an empty string if they agree. */
+export function describeMismatch(
+  sequence: Sequence,
+  real: readonly Outcome[],
+  ours: readonly Outcome[],
+): string {
+  const mismatch = findMismatch(sequence, real, ours);
+  return mismatch ? formatMismatch(sequence, mismatch) : '';
 }

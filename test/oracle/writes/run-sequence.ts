@@ -8,8 +8,8 @@ import {
   namespace,
   type Target,
 } from './build-request.ts';
-import { builtInKinds } from './built-in-kinds.ts';
 import { customKinds } from './custom-kinds.ts';
+import { findKind } from './kinds.ts';
 import { Normalizer } from './normalize.ts';
 import type { Outcome, RunSequence, Sequence } from './sequence.ts';
 
@@ -55,7 +55,7 @@ async function create(server: Server, url: string, object: Tree): Promise<void> 
  * the order of the entries and whether a write changes anything.
  */
 async function runSequence(server: Server, sequence: Sequence): Promise<Outcome[]> {
-  const kind = [...builtInKinds, ...customKinds].find(({ name }) => name === sequence.kind)!;
+  const kind = findKind(sequence.kind);
   const target = { kind, name: `sample-${randomBytes(6).toString('hex')}` };
   const normalizer = new Normalizer(target.name);
   const outcomes: Outcome[] = [];

@@ -3,14 +3,15 @@ import type { Tree } from '../changes.ts';
 /** One write to the object of a sequence. */
 export interface Write {
   /**
-   * `update` reads the object, merges the body into it and sends it back. `client-apply` is
-   * `kubectl apply`, and `migrate` is the patch with which `kubectl apply --server-side` takes over
-   * that command's fields.
+   * `update` reads the object, merges the body into it and sends it back, while `replace` sends
+   * only the body. `client-apply` is `kubectl apply`, and `migrate` is the patch with which
+   * `kubectl apply --server-side` takes over that command's fields.
    */
   readonly verb:
     | 'apply'
     | 'create'
     | 'update'
+    | 'replace'
     | 'merge-patch'
     | 'strategic-patch'
     | 'json-patch'
@@ -49,5 +50,5 @@ export interface Outcome {
   readonly stored?: Tree;
 }
 
-/** Sends each sequence to a server, and returns the outcomes of its writes. */
+/** Sends a sequence to a server, and returns the outcomes of its writes. */
 export type RunSequence = (sequence: Sequence) => Promise<Outcome[]>;

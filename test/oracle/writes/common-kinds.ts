@@ -1,5 +1,5 @@
 import { listOf, nonEmptyListOf, object, oneOf, someOf } from './arbitrary.ts';
-import { conditions, type Kind, stringMap, word } from './kind.ts';
+import { conditions, type Kind, longGracePeriodSeconds, stringMap, word } from './kind.ts';
 
 const base64 = oneOf('YQ==', 'Yg==', '');
 const image = oneOf('web:1', 'web:2');
@@ -120,11 +120,18 @@ const deployment: Kind = {
   status: someOf({ replicas: oneOf(0, 1, 2), observedGeneration: oneOf(0, 1), conditions }),
 };
 
+/** It has a node, so that it's deleted gracefully. */
 const pod: Kind = {
   name: 'Pod',
   apiVersions: ['v1'],
   subresources: ['status'],
-  required: { spec: { containers } },
+  required: {
+    spec: {
+      containers,
+      nodeName: 'node',
+      terminationGracePeriodSeconds: 2 * longGracePeriodSeconds,
+    },
+  },
   fields: object({
     spec: someOf(
       {
@@ -138,4 +145,12 @@ const pod: Kind = {
   status: someOf({ phase: oneOf('Pending', 'Running'), message: oneOf('a', ''), conditions }),
 };
 
-export const builtInKinds: readonly Kind[] = [configMap, secret, service, deployment, pod];
+/** Deployments appear twice, because they have the most fields. */
+export const commonKinds: readonly Kind[] = [
+  configMap,
+  secret,
+  service,
+  deployment,
+  deployment,
+  pod,
+];
