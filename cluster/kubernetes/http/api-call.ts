@@ -29,3 +29,10 @@ export interface ApiCall {
   /** Returns another resource's registry for the same user. */
   registryOf(resource: ApiResource): ResourceRegistry;
 }
+
+/** A resource's own changes to a client's update, and its own checks, which throw ApiError. */
+export type UpdateStep = (
+  call: ApiCall,
+  object: Unstructured,
+  stored: Stored<Unstructured>,
+) => Unstructured;

@@ -297,6 +297,7 @@ describe('the apiserver over HTTP', () => {
         ...base,
         admit,
         checkSelection: () => {},
+        applyDefaults: () => ({}),
         admission: testCluster.cluster.apiserver.admission,
         takeWarnings: () => [],
       };

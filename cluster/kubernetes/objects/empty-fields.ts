@@ -22,15 +22,23 @@ const zeroValues: Readonly<Record<string, unknown>> = {
   Quantity: '0',
 };
 
+interface NormalizeOptions {
+  /** Keeps `[]` in a field that is always written. It only turns into null once it's stored. */
+  readonly keepsEmptyLists?: boolean;
+}
+
 /**
  * Adds the empty fields that the real apiserver serializes (`status: {}`) and drops those that it
  * omits (`readyReplicas: 0`). Only clients see this form. Cluster components get objects as they're
  * stored.
  * Upstream: the JSON tags in kubernetes api types.go.
  */
-export function normalizeEmptyFields<T extends Unstructured>(object: T): T {
+export function normalizeEmptyFields<T extends Unstructured>(
+  object: T,
+  options: NormalizeOptions = {},
+): T {
   const type = findBuiltInType(object);
-  if (type) return normalizeFields(object, type) as T;
+  if (type) return normalizeFields(object, type, options) as T;
   // Of a custom resource, only the metadata has a Go type.
   const { metadata } = object;
   const metadataType = getTypeTable().get('meta/v1.ObjectMeta')!;
@@ -54,12 +62,12 @@ function findBuiltInType({ apiVersion = '', kind = '' }: Unstructured): ApiType 
   return type?.name.startsWith(apiVersion) ? type : undefined;
 }
 
-function normalizeFields(object: Fields, type: ApiType): Fields {
+function normalizeFields(object: Fields, type: ApiType, options?: NormalizeOptions): Fields {
   const fields = listFields(type);
   const normalized: Fields = {};
   for (const name of Object.keys(object)) {
     const field = fields.get(name);
-    const value = field && normalizeField(object[name], field);
+    const value = field && normalizeField(object[name], field, options);
     if (value !== undefined) normalized[name] = value;
   }
   for (const field of listAlwaysWritten(type))
@@ -78,11 +86,15 @@ function listAlwaysWritten(type: ApiType): readonly ApiField[] {
 }
 
 /** Returns undefined if the field should be omitted. */
-function normalizeField(value: unknown, field: ApiField): unknown {
+function normalizeField(value: unknown, field: ApiField, options?: NormalizeOptions): unknown {
   const type = findFieldType(field);
-  if (isEmpty(value, field)) return field.isAlwaysWritten ? getZeroValue(field, type) : undefined;
+  if (isEmpty(value, field)) {
+    if (!field.isAlwaysWritten) return undefined;
+    return options?.keepsEmptyLists && Array.isArray(value) ? value : getZeroValue(field, type);
+  }
   if (!type) return value;
-  const normalize = (each: unknown) => (isObject(each) ? normalizeFields(each, type) : each);
+  const normalize = (each: unknown) =>
+    isObject(each) ? normalizeFields(each, type, options) : each;
   if (field.shape === 'one') return normalize(value);
   if (Array.isArray(value)) return value.map(normalize);
   return Object.fromEntries(

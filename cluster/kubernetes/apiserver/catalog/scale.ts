@@ -1,8 +1,10 @@
-import type { ApiError, LabelSelector, Stored, StringMap, Unstructured } from 'course/kit';
+import type { LabelSelector, Stored, StringMap, Unstructured } from 'course/kit';
 import { formatSelector } from '../../objects/format-selector.ts';
-import { internalError } from '../../objects/server-errors.ts';
 import type { ScalePaths } from '../crd/crd.ts';
 import { readPath, writePath } from '../crd/scale-paths.ts';
+
+/** Stands in for the replica count of a custom resource that has none, until a write sets it. */
+export const missingReplicas = -(2 ** 31);
 
 const workloadScalePaths: ScalePaths = {
   specReplicasPath: '.spec.replicas',
@@ -18,7 +20,6 @@ export function toScale(object: Stored<Unstructured>, paths?: ScalePaths): Store
   const { specReplicasPath, statusReplicasPath, labelSelectorPath } = paths ?? workloadScalePaths;
   const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata;
   const replicas = readPath(object, specReplicasPath);
-  if (paths && replicas === undefined) throw missingReplicasError(specReplicasPath);
   const selector = paths
     ? String((labelSelectorPath && readPath(object, labelSelectorPath)) ?? '')
     : formatWorkloadSelector(readPath(object, '.spec.selector'));
@@ -26,7 +27,7 @@ export function toScale(object: Stored<Unstructured>, paths?: ScalePaths): Store
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
     metadata: { name, namespace, uid, resourceVersion, creationTimestamp },
-    spec: { replicas: replicas ?? 0 },
+    spec: { replicas: replicas ?? (paths ? missingReplicas : 0) },
     status: { replicas: readPath(object, statusReplicasPath) ?? 0, ...(selector && { selector }) },
   } as Stored<Unstructured>;
 }
@@ -42,10 +43,6 @@ export function withScale(
     specReplicasPath,
     readPath(scale, '.spec.replicas') ?? 0,
   ) as Unstructured;
-}
-
-function missingReplicasError(path: string): ApiError {
-  return internalError(`the spec replicas field ${JSON.stringify(path)} does not exist`);
 }
 
 /** A ReplicationController's selector is a plain label map. */

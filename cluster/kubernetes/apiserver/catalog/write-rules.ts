@@ -17,6 +17,8 @@ export interface WriteRules {
 }
 
 const specAndMetadata: WriteRules = { resets: ['spec', 'metadata'] };
+/** Upstream resets the metadata here, but still lets the writer own what it sent. */
+const metadataKeepingRules: WriteRules = { ...specAndMetadata, unowned: ['spec'] };
 
 const resizableFields = ['containers', 'initContainers'].flatMap((list) => [
   `spec.${list}.*.resources`,
@@ -43,7 +45,7 @@ const builtInRules: Readonly<Record<string, WriteRules>> = {
   'pods/status': { resets: ['spec', 'metadata.deletionTimestamp', 'metadata.ownerReferences'] },
   'prioritylevelconfigurations/status': specAndMetadata,
   'resourceclaims/status': specAndMetadata,
-  'servicecidrs/status': { ...specAndMetadata, unowned: ['spec'] },
+  'servicecidrs/status': metadataKeepingRules,
   'validatingadmissionpolicies/status': specAndMetadata,
   'volumeattachments/status': specAndMetadata,
 };
@@ -58,7 +60,7 @@ export function getWriteRules(type: ServedResource, subresource: string): WriteR
   const key = subresource ? `${type.resource}/${subresource}` : type.resource;
   if (!type.definition && Object.hasOwn(builtInRules, key)) return builtInRules[key]!;
   if (subresource === 'scale') return scaleRules;
-  if (subresource === 'status') return type.definition ? specAndMetadata : statusRules;
+  if (subresource === 'status') return type.definition ? metadataKeepingRules : statusRules;
   const hasStatus = type.subresources.some(({ name }) => name === 'status');
   return hasStatus ? rulesWithStatus : rulesWithoutStatus;
 }

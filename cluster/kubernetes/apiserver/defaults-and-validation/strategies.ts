@@ -4,7 +4,6 @@ import {
   type Client,
   type Clock,
   type ResourceName,
-  type ResourceStrategy,
   type Unstructured,
 } from 'course/kit';
 import { findResourceType } from '#apimachinery';
@@ -14,6 +13,7 @@ import type { ExpressionCompiler } from '../admission/cel/expression-compiler.ts
 import { hasRestBehavior } from '../catalog/rest-behaviors.ts';
 import { apiServiceStrategy } from './api-services.ts';
 import { certificateRequestStrategy } from './certificate-requests.ts';
+import type { ClusterStrategy } from './cluster-strategy.ts';
 import { configMapStrategy, secretStrategy } from './configmaps-and-secrets.ts';
 import { deviceClassStrategy } from './devices/device-classes.ts';
 import { claimTemplateStrategy, resourceClaimStrategy } from './devices/resource-claims.ts';
@@ -79,15 +79,6 @@ export interface StrategyContext {
   readonly serviceNetwork: string;
   /** Compiles the CEL expressions in webhooks and policies. */
   readonly compiler: ExpressionCompiler;
-}
-
-/** A strategy with a hook that the HTTP layer calls, rather than the registry. */
-export interface ClusterStrategy extends ResourceStrategy {
-  /**
-   * Sets the defaults that the writer of a decoded object owns. That's all of them, except those
-   * that upstream sets later, in an admission plugin or in PrepareForCreate.
-   */
-  defaultDecoded?(object: Unstructured): Unstructured;
 }
 
 /**

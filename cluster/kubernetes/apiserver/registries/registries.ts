@@ -24,16 +24,16 @@ import type { Catalog } from '../catalog/catalog.ts';
 import { customResourceName, resolveResourceName } from '../catalog/resource-names.ts';
 import type { ServedResource } from '../catalog/served-resource.ts';
 import { applyDefaults } from '../crd/apply-defaults.ts';
-import { convertObjects, hasConversionWebhook } from '../crd/conversion/convert-objects.ts';
-import { type Converter, ConvertingStore } from '../crd/conversion/converting-store.ts';
+import { ConvertingStore } from '../crd/conversion/converting-store.ts';
+import { createConverter } from '../crd/conversion/create-converter.ts';
 import { crdStrategy } from '../crd/crd-strategy.ts';
 import {
   customResourceConverter,
   customResourceStrategy,
 } from '../crd/custom-resource-strategy.ts';
 import { cleanupFinalizer } from '../crd/lifecycle/crd-controller.ts';
-import { getStorageResource } from '../crd/served-resources.ts';
-import { type ClusterStrategy, getStrategy } from '../defaults-and-validation/strategies.ts';
+import type { ClusterStrategy } from '../defaults-and-validation/cluster-strategy.ts';
+import { getStrategy } from '../defaults-and-validation/strategies.ts';
 import { convertFieldSelector, createConvertingRegistry } from './converting-registry.ts';
 import { customResourceKeyPrefix, resourceKeyPrefix } from './key-prefixes.ts';
 import { createNamespaceRegistry } from './namespace-registry.ts';
@@ -110,7 +110,12 @@ export class Registries {
    */
   inVersion(resource: ServedResource | ApiResource): ResourceRegistry {
     if (!isCustomResource(resource)) return this.of(resource);
-    const converter = this.#createConverter(resource);
+    const { catalog, calls, newUid } = this.#options;
+    const services = {
+      get: (namespace: string, name: string) =>
+        findObject(this.client, 'services', namespace, name),
+    };
+    const converter = createConverter(resource, catalog, { calls, services, newUid });
     return this.#getOrCreate(
       resource,
       (store) => new ConvertingStore(store, converter),
@@ -209,30 +214,6 @@ export class Registries {
     if (isCustomResource(type))
       return new PrefixMappingStore(etcd, resourceKeyPrefix(type), customResourceKeyPrefix(type));
     return type.resource === 'events' ? eventStore : etcd;
-  }
-
-  /** Creates a converter, which only takes effect while the CRD has a conversion webhook. */
-  #createConverter(type: ApiResource): Converter {
-    const { catalog, calls, newUid } = this.#options;
-    const services = {
-      get: (namespace: string, name: string) =>
-        findObject(this.client, 'services', namespace, name),
-    };
-    const findWebhookCrd = () => {
-      const crd = catalog.customResources.find(type);
-      return crd && hasConversionWebhook(crd) ? crd : undefined;
-    };
-    const convert = (objects: readonly Unstructured[], apiVersion?: string) => {
-      const crd = findWebhookCrd();
-      if (!crd) return objects;
-      const version = apiVersion ?? getStorageResource(crd).apiVersion;
-      return convertObjects(objects, version, crd, { calls, services, newUid });
-    };
-    return {
-      isNeeded: () => findWebhookCrd() !== undefined,
-      read: (objects) => convert(objects, type.apiVersion),
-      write: (object) => convert([object])[0]!,
-    };
   }
 
   #createStrategy(type: ApiResource): ClusterStrategy {

@@ -30,6 +30,7 @@ export function handleApply(call: ApiCall): WebResponse {
     build(live, fieldManager) {
       const applied = readApplied(call);
       requireType(applied, fieldManager);
+      if (live) rejectUnownedScale(call, live);
       merged = decodeMerged(call, applyObject(fieldManager, { live, applied, force }));
       requireName(call, merged);
       return normalizeMetadata(call, merged);
@@ -63,6 +64,14 @@ function requireType({ apiVersion, kind }: Unstructured, { empty }: FieldManager
   if (apiVersion === empty.apiVersion && kind === empty.kind) return;
   const version = apiVersion?.includes('/') ? apiVersion : `/${apiVersion ?? ''}`;
   throw badRequest(`invalid object type: ${version}, Kind=${kind ?? ''}`);
+}
+
+/** Upstream can't apply to a custom resource's Scale until some manager owns its replica count. */
+function rejectUnownedScale({ resource, info }: ApiCall, live: Unstructured): void {
+  if (!resource.definition || info.subresource !== 'scale' || live.metadata?.managedFields) return;
+  const message =
+    'failed to create manager for existing fields: failed to convert live object (/; autoscaling/v1, Kind=Scale) to proper version: request to convert CR to an invalid group/version: autoscaling/v1';
+  throw new ApiError({ code: 500, message });
 }
 
 /** Throws ApiError 500, as upstream does, for a malformed value such as a quantity. */

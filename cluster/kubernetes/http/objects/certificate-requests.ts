@@ -8,8 +8,7 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { forbiddenValue } from '#apimachinery';
-import type { ApiCall } from '../api-call.ts';
-import type { UpdateStep } from './prepare-update.ts';
+import type { ApiCall, UpdateStep } from '../api-call.ts';
 
 type StoredCsr = Stored<CertificateSigningRequest>;
 type Condition = CertificateSigningRequestCondition;

@@ -1,4 +1,4 @@
-import { formatTime, type Stored } from 'course/kit';
+import { type DeleteOptions, formatTime, type Stored } from 'course/kit';
 import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
 import type { ApiCall } from '../api-call.ts';
 import { getDeleteRegistry, readDeleteOptions } from '../options/delete-options.ts';
@@ -16,10 +16,16 @@ export function deleteObject(call: ApiCall): WebResponse {
   const registry = getDeleteRegistry(call, options);
   const before = registry.get(namespace, name);
   checkDeletePreconditions(call, options, before);
-  const remaining = registry.delete(namespace, name, options);
+  const remaining = isAlreadyTerminating(before, options)
+    ? registry.delete(namespace, name, { ...options, propagationPolicy: undefined })
+    : registry.delete(namespace, name, options);
   if (remaining) return respondWithObject(call, remaining);
-  if (hasRestBehavior(resource, 'returnsDeleted'))
-    return respondWithObject(call, markDeleted(call, before));
+  if (hasRestBehavior(resource, 'returnsDeleted')) {
+    // The response has the revision of the deletion, which is the latest one.
+    const latest = options.dryRun?.length ? before : registry.list(namespace, { limit: 1 });
+    const metadata = { ...before.metadata, resourceVersion: latest.metadata.resourceVersion };
+    return respondWithObject(call, markDeleted(call, { ...before, metadata }));
+  }
   const { group, resource: kind } = resource;
   const { uid } = before.metadata;
   return jsonResponse(
@@ -35,6 +41,15 @@ export function deleteCollection(call: ApiCall): WebResponse {
   for (const { metadata } of list.items)
     registry.delete(metadata.namespace ?? '', metadata.name, options);
   return respondWithList(call, list);
+}
+
+/**
+ * During a grace period, a deletion that doesn't shorten it changes nothing, not even finalizers.
+ * Upstream: apiserver pkg/registry/rest/delete.go, BeforeDelete.
+ */
+function isAlreadyTerminating({ metadata }: Stored, options: DeleteOptions): boolean {
+  const { deletionGracePeriodSeconds: current = 0 } = metadata;
+  return current > 0 && (options.gracePeriodSeconds ?? current) >= current;
 }
 
 /** Sets the deletion fields on a Pod, which gets them even when it's deleted immediately. */

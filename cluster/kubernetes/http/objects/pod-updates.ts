@@ -10,7 +10,7 @@ import {
 import { dropNonResizeUpdates } from '../../apiserver/defaults-and-validation/pods/validate-pod-resize.ts';
 import { validatePodStatusUpdate } from '../../apiserver/defaults-and-validation/pods/validate-pod-status.ts';
 import { immutableSpecError } from '../../apiserver/defaults-and-validation/pods/validate-pod-update.ts';
-import type { UpdateStep } from './prepare-update.ts';
+import type { UpdateStep } from '../api-call.ts';
 
 /**
  * Returns the Pod to store in place of the one that the client sent, along with any validation

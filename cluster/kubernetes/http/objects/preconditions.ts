@@ -11,7 +11,10 @@ import {
 } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { hasRestBehavior } from '../../apiserver/catalog/rest-behaviors.ts';
-import { resourceKeyPrefix } from '../../apiserver/registries/key-prefixes.ts';
+import {
+  customResourceKeyPrefix,
+  resourceKeyPrefix,
+} from '../../apiserver/registries/key-prefixes.ts';
 import type { ApiCall } from '../api-call.ts';
 
 /**
@@ -23,7 +26,7 @@ export function checkCreatePreconditions(call: ApiCall, { metadata = {} }: Unstr
   const { uid, resourceVersion } = metadata;
   if (info.verb === 'update' && uid) throw uidConflict(call, uid, '');
   if (info.verb === 'patch' && uid) {
-    const message = `uid mismatch: the provided object specified UID ${uid}, and no existing object was found`;
+    const message = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`;
     throw conflict(resource, info.name, message);
   }
   const message = 'resourceVersion should not be set on objects to be created';
@@ -43,9 +46,12 @@ export function checkUpdatePreconditions(
   const { info, resource } = call;
   const { uid, resourceVersion } = metadata;
   const isScale = info.subresource === 'scale';
-  const checksUid = info.verb === 'update' || (isScale && !resource.definition);
-  if (checksUid && uid && uid !== stored.metadata.uid)
-    throw uidConflict(call, uid, stored.metadata.uid);
+  if (uid && uid !== stored.metadata.uid) {
+    if (info.verb === 'update') throw uidConflict(call, uid, stored.metadata.uid);
+    const scale = { group: resource.group, resource: `${resource.resource}/scale` };
+    if (isScale && !resource.definition)
+      throw conflict(scale, info.name, describeUids(uid, stored.metadata.uid));
+  }
   if (resourceVersion && resourceVersion !== stored.metadata.resourceVersion)
     throw conflict(resource, info.name);
   if (resourceVersion || isScale || !hasRestBehavior(resource, 'needsVersion')) return;
@@ -73,7 +79,14 @@ export function checkDeletePreconditions(
 }
 
 function uidConflict({ resource, info }: ApiCall, expected: string, actual: string): ApiError {
-  const key = resourceKeyPrefix(resource) + [info.namespace, info.name].filter(Boolean).join('/');
-  const message = `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${expected}, UID in object meta: ${actual}`;
+  const prefix = resource.definition
+    ? customResourceKeyPrefix(resource)
+    : resourceKeyPrefix(resource);
+  const key = prefix + [info.namespace, info.name].filter(Boolean).join('/');
+  const message = `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${describeUids(expected, actual)}`;
   return conflict(resource, info.name, message);
+}
+
+function describeUids(expected: string, actual: string): string {
+  return `Precondition failed: UID in precondition: ${expected}, UID in object meta: ${actual}`;
 }

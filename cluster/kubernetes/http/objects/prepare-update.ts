@@ -3,17 +3,10 @@ import { getWriteRules } from '../../apiserver/catalog/write-rules.ts';
 import { readPath, writePath } from '../../apiserver/crd/scale-paths.ts';
 import { validateStatusUpdate } from '../../apiserver/defaults-and-validation/workloads/statuses.ts';
 import { isSameJson } from '../../objects/apply/fields/compare-values.ts';
-import type { ApiCall } from '../api-call.ts';
+import type { ApiCall, UpdateStep } from '../api-call.ts';
 import { certificateRequestSteps } from './certificate-requests.ts';
 import { podSteps } from './pod-updates.ts';
 import { validateMetadataUpdate } from './request-metadata.ts';
-
-/** A resource's own changes to an update, and its own checks, which throw ApiError. */
-export type UpdateStep = (
-  call: ApiCall,
-  object: Unstructured,
-  stored: Stored<Unstructured>,
-) => Unstructured;
 
 /** By resource and subresource. */
 const steps = new Map<string, Readonly<Record<string, UpdateStep>>>([
@@ -42,41 +35,30 @@ export function prepareUpdate(
   return object;
 }
 
-interface AdmittedUpdate {
-  /** The object before any of its fields were reset. */
-  readonly sent: Unstructured;
-  readonly admitted: Unstructured;
-  readonly old: Stored<Unstructured>;
-}
-
 /**
  * Returns the object to store, with its generation. If only its managers' timestamps have changed,
- * returns the old object, which the registry doesn't write. As upstream, sending a different value
- * for a field that is reset does count as a change.
+ * returns the old object, which the registry doesn't write.
  * Upstream: apiserver pkg/endpoints/handlers/fieldmanager/equality.go.
  */
 export function finishUpdate(
   { resource, info }: ApiCall,
-  { sent, admitted, old }: AdmittedUpdate,
+  object: Unstructured,
+  old: Stored<Unstructured>,
 ): Unstructured {
-  const { resets, generation = [] } = getWriteRules(resource, info.subresource);
+  const { generation = [] } = getWriteRules(resource, info.subresource);
   // In a custom resource, null and an empty list differ from a missing field.
   const isSame = resource.definition ? isSameJson : deepEqual;
-  const differsAt = (object: Unstructured) => (path: string) =>
-    !isSame(readField(object, path), readField(old, path));
-  const changed = Object.keys({ ...admitted, ...old })
-    .filter((name) => name !== 'metadata')
-    .filter(differsAt(admitted));
-  if (changed.length === 0 && deepEqual(omitTimes(admitted), omitTimes(old))) {
-    const hasOldTimes = deepEqual(listTimes(admitted), listTimes(old));
-    if (hasOldTimes || !resets.some(differsAt(sent))) return old;
-  }
+  const hasChanged = (path: string) => !isSame(readField(object, path), readField(old, path));
+  const changed = Object.keys({ ...object, ...old }).filter(
+    (name) => name !== 'metadata' && hasChanged(name),
+  );
+  if (changed.length === 0 && deepEqual(omitTimes(object), omitTimes(old))) return old;
   const isNewGeneration =
     changed.some((name) => name !== 'status' && name !== 'apiVersion') ||
-    generation.some(differsAt(admitted));
-  const current = admitted.metadata?.generation;
-  if (!isNewGeneration || current === undefined) return admitted;
-  return { ...admitted, metadata: { ...admitted.metadata, generation: current + 1 } };
+    generation.some(hasChanged);
+  const current = object.metadata?.generation;
+  if (!isNewGeneration || current === undefined) return object;
+  return { ...object, metadata: { ...object.metadata, generation: current + 1 } };
 }
 
 /** Copies the fields at these paths from `source`. Copying `metadata` leaves the owners alone. */
@@ -97,7 +79,6 @@ function copyFields(
 
 /** Reads a field for a comparison, in which an empty map of labels equals a missing one. */
 function readField(object: Unstructured, path: string): unknown {
-  if (path === 'metadata') return { ...object.metadata, managedFields: undefined };
   return { [path.slice(path.lastIndexOf('.') + 1)]: readPath(object, path) };
 }
 
@@ -105,8 +86,4 @@ function readField(object: Unstructured, path: string): unknown {
 function omitTimes({ metadata = {} }: Unstructured): object {
   const managedFields = metadata.managedFields?.map(({ time: _, ...entry }) => entry);
   return { ...metadata, generation: undefined, managedFields };
-}
-
-function listTimes({ metadata }: Unstructured): unknown {
-  return metadata?.managedFields?.map(({ time }) => time);
 }

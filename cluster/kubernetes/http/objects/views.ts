@@ -1,10 +1,11 @@
 import { badRequest, invalid, type Stored, type Unstructured } from 'course/kit';
 import { validateNonNegative } from '#apimachinery';
-import { toScale, withScale } from '../../apiserver/catalog/scale.ts';
+import { missingReplicas, toScale, withScale } from '../../apiserver/catalog/scale.ts';
 import type { ScalePaths } from '../../apiserver/crd/crd.ts';
-import { readPath, writePath } from '../../apiserver/crd/scale-paths.ts';
+import { readPath } from '../../apiserver/crd/scale-paths.ts';
 import { toFieldSet } from '../../objects/apply/fields/field-set.ts';
 import { withParentOwners, withScaleOwners } from '../../objects/apply/scale-owners.ts';
+import { internalError } from '../../objects/server-errors.ts';
 import type { ApiCall } from '../api-call.ts';
 
 /** The form in which a request reads and writes its object: as it is, or as a Scale. */
@@ -29,19 +30,17 @@ export function findView({ info, resource }: ApiCall): ObjectView {
   return createScaleView(resource.definition?.subresources?.scale);
 }
 
-/** Stands in for the replica count of a custom resource that has none, until a write sets it. */
-const missingReplicas = -(2 ** 31);
-
 /** For a custom resource, `paths` are the field paths from its CRD. */
 function createScaleView(paths: ScalePaths | undefined): ObjectView {
   const path = paths?.specReplicasPath ?? '.spec.replicas';
   const field = toFieldSet(path.slice(1));
   return {
-    show: (stored) => toScale(stored, paths),
-    open(stored) {
-      const counted = writePath(stored, path, readPath(stored, path) ?? missingReplicas);
-      return withScaleOwners(toScale(counted as typeof stored, paths), stored, field);
+    show(stored) {
+      if (paths && readPath(stored, path) === undefined)
+        throw internalError(`the spec replicas field ${JSON.stringify(path)} does not exist`);
+      return toScale(stored, paths);
     },
+    open: (stored) => withScaleOwners(toScale(stored, paths), stored, field),
     close(scale, stored) {
       const replicas = readPath(scale, '.spec.replicas') as number | undefined;
       if (paths && replicas === missingReplicas)

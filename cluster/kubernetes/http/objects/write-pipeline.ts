@@ -1,4 +1,12 @@
-import { isReleased, keepServerFields, type Stored, type Unstructured } from 'course/kit';
+import {
+  type ApiResource,
+  isReleased,
+  keepServerFields,
+  type Namespace,
+  type Stored,
+  type Unstructured,
+} from 'course/kit';
+import { isNamespace } from '../../apiserver/admission/request.ts';
 import { statusSubresources } from '../../apiserver/admission/subresource-view.ts';
 import type { FieldManager } from '../../objects/apply/field-manager.ts';
 import { trackFields } from '../../objects/apply/track-fields.ts';
@@ -45,7 +53,7 @@ export function performWrite(call: ApiCall, write: Write): WebResponse {
   const sent = write.build(live, fieldManager);
   const defaulted =
     call.info.subresource === 'scale' ? sent : call.apiserver.applyDefaults(call.resource, sent);
-  const object = write.isApply ? defaulted : withOwners(fieldManager, live, defaulted);
+  const object = write.isApply ? defaulted : withOwners(call, fieldManager, live, defaulted);
 
   if (!stored) {
     checkCreatePreconditions(call, object);
@@ -64,13 +72,17 @@ export function performWrite(call: ApiCall, write: Write): WebResponse {
 
 /** Fields are tracked in the form that clients see, which differs in its empty values. */
 function withOwners(
+  { resource }: ApiCall,
   fieldManager: FieldManager,
   live: Unstructured | undefined,
   object: Unstructured,
 ): Unstructured {
   const { managedFields: sent, ...metadata } = object.metadata ?? {};
-  const after = normalizeEmptyFields(object);
-  const withSent = { ...after, metadata: { ...after.metadata, managedFields: sent } };
+  const after = normalizeEmptyFields(object, { keepsEmptyLists: true });
+  // An empty list clears the owners, except that decoding a custom resource drops it.
+  const withSent = resource.definition
+    ? after
+    : { ...after, metadata: { ...after.metadata, managedFields: sent } };
   const { managedFields } = trackFields(fieldManager, live, withSent).metadata!;
   return { ...object, metadata: { ...metadata, ...(managedFields && { managedFields }) } };
 }
@@ -93,15 +105,24 @@ function update(
   const { apiserver, user, resource, info, writeOptions } = call;
   const object = prepareUpdate(call, sent, stored);
   const { metadata } = keepServerFields(object, stored);
+  const isRemoved = isReleased({ metadata }) && !hasNamespaceFinalizers(resource, object);
   // Only the registry's `update` has to remove an object that loses its last finalizer.
-  const isStatus = statusSubresources.includes(info.subresource) && !isReleased({ metadata });
+  const isStatus = statusSubresources.includes(info.subresource) && !isRemoved;
   const registry = apiserver.admit(user, resource, {
     ...writeOptions,
     hooks: {
       // The registry's `updateStatus` only takes the status, but its owners are in the metadata.
       ...(isStatus && { beforeDefaults: (input) => ({ ...input, metadata }) }),
-      afterAdmission: (admitted, old) => finishUpdate(call, { sent, admitted, old }),
+      afterAdmission: (admitted, old) => finishUpdate(call, admitted, old),
     },
   });
-  return isStatus ? registry.updateStatus(object) : registry.update(object);
+  const updated = isStatus ? registry.updateStatus(object) : registry.update(object);
+  if (!isRemoved) return updated;
+  // This version of the object was never stored, so it has no resourceVersion of its own.
+  const { resourceVersion } = stored.metadata;
+  return { ...updated, metadata: { ...updated.metadata, resourceVersion } };
+}
+
+function hasNamespaceFinalizers(resource: ApiResource, object: Unstructured): boolean {
+  return isNamespace(resource) && Boolean((object as Namespace).spec?.finalizers?.length);
 }

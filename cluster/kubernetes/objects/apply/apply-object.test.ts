@@ -1,13 +1,24 @@
 import { type ApiError, apiResources, type Unstructured } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { findResourceType } from '#apimachinery';
+import { getCustomMergeSchema } from '../../apiserver/crd/merge-schema.ts';
 import { applyObject } from './apply-object.ts';
+import type { FieldManager } from './field-manager.ts';
+import { excludeSubtrees, toFieldSet } from './fields/field-set.ts';
+import { getTypeSchema } from './fields/merge-schema.ts';
 import { trackFields } from './track-fields.ts';
 
-const type = findResourceType('deployments');
 const { apiVersion, kind } = apiResources.deployments;
 const noon = Date.UTC(2025, 0, 1, 12);
 const later = Date.UTC(2025, 0, 1, 13);
+
+const ann: FieldManager = {
+  manager: 'ann',
+  now: noon,
+  schema: getTypeSchema(findResourceType('deployments')),
+  empty: { apiVersion, kind },
+  filter: (set) => set,
+};
 
 describe('server-side apply', () => {
   it('creates an object and records the fields that the manager owns', () => {
@@ -92,24 +103,26 @@ describe('server-side apply', () => {
     expect(apply(initial, deployment({ replicas: 3 }), { now: later })).toEqual(initial);
   });
 
-  it('owns status fields only through the status subresource, and spec fields only without it', () => {
+  it("doesn't own the fields that its request can't change", () => {
     const applied = { ...deployment({ replicas: 3 }), status: { replicas: 1 } };
-    expect(fieldsOf(apply(undefined, applied))).toEqual({ 'f:spec': { 'f:replicas': {} } });
-    expect(fieldsOf(apply(undefined, applied, { subresource: 'status' }))).toEqual({
+    const without = (name: string): Partial<FieldManager> => ({
+      filter: (set) => excludeSubtrees(set, toFieldSet(name)),
+    });
+    expect(fieldsOf(apply(undefined, applied, without('status')))).toEqual({
+      'f:spec': { 'f:replicas': {} },
+    });
+    expect(fieldsOf(apply(undefined, applied, without('spec')))).toEqual({
       'f:status': { 'f:replicas': {} },
     });
   });
 });
 
 describe('conflicts', () => {
-  const created = trackFields({
-    before: undefined,
-    after: deployment({ replicas: 3, paused: true }),
-    manager: 'kubectl-client-side-apply',
-    operation: 'Update',
-    type,
-    now: noon,
-  });
+  const created = trackFields(
+    { ...ann, manager: 'kubectl-client-side-apply' },
+    undefined,
+    deployment({ replicas: 3, paused: true }),
+  );
 
   it("rejects a conflict and names the field's manager", () => {
     const message =
@@ -186,14 +199,16 @@ describe('conflicts', () => {
 });
 
 describe('invalid applied configurations', () => {
-  it('rejects duplicate or missing list keys, and reports the path', () => {
+  it('rejects list items that have the same key or none, and reports the path', () => {
     const duplicated = pods({ name: 'a' }, { name: 'a' });
     const prefix = 'failed to create typed patch object (/web; apps/v1, Kind=Deployment): ';
     expect(() => apply(undefined, deployment({ template: duplicated }))).toThrow(
       `${prefix}.spec.template.spec.containers: duplicate entries for key [name="a"]`,
     );
-    expect(() => apply(undefined, deployment({ template: pods({ image: 'x' }) }))).toThrow(
-      `${prefix}.spec.template.spec.containers: element 0: associative list with keys has an element that omits key field "name"`,
+    expect(() =>
+      apply(undefined, deployment({ template: { spec: { containers: [null] } } })),
+    ).toThrow(
+      `${prefix}.spec.template.spec.containers: element 0: associative list with keys may not have a null element`,
     );
   });
 
@@ -203,9 +218,9 @@ describe('invalid applied configurations', () => {
   });
 });
 
-it("tracks a custom resource's fields individually and its lists atomically", () => {
+it("tracks a schemaless custom resource's fields individually and its lists atomically", () => {
   const cup = (spec: object) => ({ apiVersion: 'example.com/v1', kind: 'Cup', spec });
-  const custom = { type: undefined };
+  const custom = { schema: getCustomMergeSchema(), empty: cup({}) };
   const initial = apply(undefined, cup({ size: { ml: 200 }, tags: ['a'] }), custom);
   const both = apply(initial, cup({ size: { color: 'red' } }), { ...custom, manager: 'bob' });
   expect(both.spec).toEqual({ size: { ml: 200, color: 'red' }, tags: ['a'] });
@@ -214,8 +229,12 @@ it("tracks a custom resource's fields individually and its lists atomically", ()
   );
 });
 
-function apply(live: Unstructured | undefined, applied: Unstructured, overrides: object = {}) {
-  return applyObject({ live, applied, manager: 'ann', type, now: noon, ...overrides });
+function apply(
+  live: Unstructured | undefined,
+  applied: Unstructured,
+  { force = false, ...overrides }: Partial<FieldManager> & { force?: boolean } = {},
+) {
+  return applyObject({ ...ann, ...overrides }, { live, applied, force });
 }
 
 function deployment(spec: object): Unstructured {

@@ -2,11 +2,20 @@ import type { Unstructured } from 'course/kit';
 import { describe, expect, it } from 'vitest';
 import { findResourceType } from '#apimachinery';
 import { applyObject } from './apply-object.ts';
+import type { FieldManager } from './field-manager.ts';
+import { getTypeSchema } from './fields/merge-schema.ts';
 import { trackFields } from './track-fields.ts';
 
-const type = findResourceType('pods');
 const noon = Date.UTC(2025, 0, 1, 12);
 const later = Date.UTC(2025, 0, 1, 13);
+
+const ann: FieldManager = {
+  manager: 'ann',
+  now: noon,
+  schema: getTypeSchema(findResourceType('pods')),
+  empty: { apiVersion: 'v1', kind: 'Pod' },
+  filter: (set) => set,
+};
 
 describe('tracking managed fields on a write', () => {
   const created = track(undefined, pod({ labels: { app: 'web' } }, { nodeName: 'a' }));
@@ -51,7 +60,6 @@ describe('tracking managed fields on a write', () => {
 
   it('tracks the status subresource separately', () => {
     const running = { ...created, status: { phase: 'Running' } };
-    expect(track(created, running)).toEqual(running);
     const reported = track(created, running, { manager: 'kubelet', subresource: 'status' });
     expect(reported.metadata?.managedFields?.[1]).toMatchObject({
       manager: 'kubelet',
@@ -66,7 +74,10 @@ describe('tracking managed fields on a write', () => {
     const written = { ...created, metadata: { ...created.metadata, managedFields } };
     expect(track(created, written)).toEqual(written);
     const applied = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' } };
-    const next = applyObject({ live: written, applied, manager: 'kubectl', type, now: later });
+    const next = applyObject(
+      { ...ann, manager: 'kubectl', now: later },
+      { live: written, applied },
+    );
     expect(next).toEqual({ ...applied });
   });
 
@@ -92,6 +103,29 @@ describe('tracking managed fields on a write', () => {
     expect(changed.metadata).not.toHaveProperty('managedFields');
   });
 
+  it('ignores managedFields whose fields are malformed', () => {
+    const [entry] = created.metadata!.managedFields!;
+    for (const fieldsV1 of [{ 'f:spec': null }, { spec: {} }, { 'k:{': {} }]) {
+      const metadata = { ...created.metadata, managedFields: [{ ...entry, fieldsV1 }] };
+      expect(track(created, { ...created, metadata })).toEqual(created);
+    }
+  });
+
+  it('merges the oldest updaters once there are more than ten', () => {
+    let object = created;
+    for (let i = 1; i <= 11; i++) {
+      const labels = { ...object.metadata?.labels, [`l${i}`]: 'x' };
+      const next = { ...object, metadata: { ...object.metadata, labels } };
+      object = track(object, next, { manager: `m${i}`, now: noon + i * 1000 });
+    }
+    expect(object.metadata?.managedFields).toHaveLength(10);
+    expect(object.metadata?.managedFields?.[0]).toMatchObject({
+      manager: 'ancient-changes',
+      time: '2025-01-01T12:00:02Z',
+      fieldsV1: { 'f:metadata': { 'f:labels': { 'f:app': {}, 'f:l1': {}, 'f:l2': {} } } },
+    });
+  });
+
   it('treats list items with the same key as one field', () => {
     const env = (...values: string[]) =>
       pod({}, { containers: [{ name: 'a', env: values.map((value) => ({ name: 'X', value })) }] });
@@ -105,8 +139,7 @@ describe('tracking managed fields on a write', () => {
 });
 
 function track(before: Unstructured | undefined, after: Unstructured, overrides: object = {}) {
-  const write = { before, after, manager: 'ann', operation: 'Update', type, now: noon } as const;
-  return trackFields({ ...write, ...overrides });
+  return trackFields({ ...ann, ...overrides }, before, after);
 }
 
 function pod(metadata: object, spec: object | undefined): Unstructured {

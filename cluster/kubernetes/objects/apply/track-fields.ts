@@ -64,7 +64,7 @@ function chooseOwners(
   if (subresource || !sent) return live;
   const isReset = sent.every((entry) => Object.keys(entry).length === 0) && sent.length < 2;
   if (isReset) return [];
-  const owners = readOwners({ metadata: { managedFields: sent } });
+  const owners = readOwners({ metadata: { managedFields: [...sent] } });
   return owners?.every(({ fields }) => isFieldSet(fields)) ? owners : live;
 }
 

@@ -8,9 +8,9 @@ import {
 } from 'course/kit';
 import { podGracePeriod } from '#kubernetes-logic';
 import type { ClusterParts } from '../../../parts.ts';
+import type { ClusterStrategy } from '../cluster-strategy.ts';
 import { each, fields } from '../fields/rules.ts';
 import { forbiddenIf } from '../fields/validators.ts';
-import type { ClusterStrategy } from '../strategies.ts';
 import { applyRuntimeClass } from './apply-runtime-class.ts';
 import { defaultSpecOfPod } from './default-pod-spec.ts';
 import { deriveSpecFromMetadata } from './prepare-pod.ts';

@@ -8,9 +8,11 @@ import {
   type PersistentVolumeClaim,
   type PersistentVolumeClaimSpec,
   type TypedLocalObjectReference,
+  type Unstructured,
 } from 'course/kit';
 import { requiredValue, validateEnum } from '#apimachinery';
 import { findObject } from '#kubernetes-logic';
+import type { ClusterStrategy } from '../cluster-strategy.ts';
 import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsSubdomain } from '../fields/text-formats.ts';
 import {
@@ -21,7 +23,6 @@ import {
   validateOptionalString,
   validateRequiredString,
 } from '../fields/validators.ts';
-import type { ClusterStrategy } from '../strategies.ts';
 import {
   addProtectionFinalizer,
   validateAccessModes,
@@ -35,14 +36,10 @@ import {
  * Upstream: SetDefaults_PersistentVolumeClaim and ValidatePersistentVolumeClaim.
  */
 export const claimStrategy = (registries: () => Client): Partial<ClusterStrategy> => ({
-  defaultDecoded: (object) => ({ ...defaultClaim(object as PersistentVolumeClaim) }),
+  defaultDecoded: defaultWholeClaim,
   default(object) {
-    const claim = defaultClaim(object as PersistentVolumeClaim);
-    return {
-      ...claim,
-      spec: normalizeDataSources(claim.spec),
-      status: { phase: 'Pending', ...claim.status },
-    };
+    const claim = defaultWholeClaim(object);
+    return { ...claim, spec: normalizeDataSources((claim as PersistentVolumeClaim).spec) };
   },
   admit(claim, old) {
     if (!old) return addProtectionFinalizer(claim, 'kubernetes.io/pvc-protection');
@@ -62,6 +59,11 @@ export const claimStrategy = (registries: () => Client): Partial<ClusterStrategy
     ];
   },
 });
+
+function defaultWholeClaim(object: Unstructured): Unstructured {
+  const claim = defaultClaim(object as PersistentVolumeClaim);
+  return { ...claim, status: { phase: 'Pending', ...claim.status } };
+}
 
 /** Applies defaults to a claim or claim template. */
 export function defaultClaim(claim: PersistentVolumeClaim): PersistentVolumeClaim {

@@ -9,12 +9,12 @@ import {
   type Unstructured,
 } from 'course/kit';
 import { immutableFieldMessage, invalidValue, requiredValue } from '#apimachinery';
+import type { ClusterStrategy } from '../cluster-strategy.ts';
 import { asGoValue } from '../fields/go-struct.ts';
 import { validateLabelSelector } from '../fields/selectors.ts';
 import { dnsLabel } from '../fields/text-formats.ts';
 import { errorIf, invalidIf, requiredIf } from '../fields/validators.ts';
 import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
-import type { ClusterStrategy } from '../strategies.ts';
 import { defaultPodFailurePolicy } from './pod-failure-policy.ts';
 import { quoteLabels, quoteSelector } from './quoted-labels.ts';
 import { validateJobSpec } from './validate-job-spec.ts';
