@@ -1,4 +1,11 @@
-import type { ApiResource, RequestInfo, ResourceRegistry, User } from 'course/kit';
+import type {
+  ApiResource,
+  RequestInfo,
+  ResourceRegistry,
+  Stored,
+  Unstructured,
+  User,
+} from 'course/kit';
 import type { ServedResource } from '../apiserver/catalog/served-resource.ts';
 import type { LoadedImages } from '../node/images/loaded-images.ts';
 import type { Metrics } from '../node/metrics/metrics-server.ts';

@@ -38,7 +38,8 @@ export function applyDefaults(
 /** Returns undefined if the field should be absent. */
 function defaultField(value: unknown, schema: Schema, options: DefaultingOptions): unknown {
   const { default: fallback, nullable, type } = schema;
-  const isMissing = value === undefined || (value === null && type !== undefined && !nullable);
+  const isTyped = type !== undefined || schema['x-kubernetes-int-or-string'];
+  const isMissing = value === undefined || (value === null && isTyped && !nullable);
   if (isMissing && fallback === undefined) return options.keepsNulls ? value : undefined;
   return applyDefaults(isMissing ? structuredClone(fallback) : value, schema, options);
 }

@@ -117,7 +117,7 @@ it('server-side apply rejects unknown fields even with fieldValidation=Ignore', 
   ).toMatchObject({
     code: 500,
     message:
-      'failed to create typed patch object (default/a; a.example.com/v1, Kind=Widget): .spec.color: field not declared in schema',
+      'failed to create typed patch object (/a; a.example.com/v1, Kind=Widget): .spec.color: field not declared in schema',
   });
   expect(api.request('PATCH', applyUrl, widget({ spec: { size: 1 } }), { contentType }).code).toBe(
     201,

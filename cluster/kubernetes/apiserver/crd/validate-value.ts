@@ -37,7 +37,8 @@ function validateChildren(value: unknown, schema: Schema, path: string): FieldEr
 }
 
 function findTypeError(value: unknown, schema: Schema, path: string): FieldError | undefined {
-  const { type, nullable } = schema;
+  const { nullable } = schema;
+  const type = schema['x-kubernetes-int-or-string'] ? 'integer,string' : schema.type;
   const actualType = jsonTypeOf(value);
   if (actualType === 'null' && nullable) return undefined;
   if (schema['x-kubernetes-int-or-string'] && ['integer', 'string'].includes(actualType))

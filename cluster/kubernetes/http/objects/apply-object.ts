@@ -23,19 +23,31 @@ export function isApply({ info, request }: Pick<ApiCall, 'info' | 'request'>): b
 /** Handles a server-side apply. Creates the object if it doesn't exist. */
 export function handleApply(call: ApiCall): WebResponse {
   const force = parseQueryFlag(call.query.get('force'));
-  let merged: Unstructured;
   return performWrite(call, {
-    stored: findStored(call, true),
-    isApply: true,
+    stored: findStored(call, { isApply: true }),
     build(live, fieldManager) {
       const applied = readApplied(call);
       requireType(applied, fieldManager);
-      if (live) rejectUnownedScale(call, live);
-      merged = decodeMerged(call, applyObject(fieldManager, { live, applied, force }));
-      requireName(call, merged);
-      return normalizeMetadata(call, merged);
+      const { definition } = call.resource;
+      const isCustomScale = definition && call.info.subresource === 'scale';
+      if (isCustomScale && !live?.metadata?.managedFields)
+        throw customScaleError(
+          'failed to create manager for existing fields: failed to convert live object (/',
+        );
+      const merged = applyObject(fieldManager, { live, applied, force });
+      if (isCustomScale)
+        throw customScaleError(
+          `failed to convert new object (${call.info.namespace}/${call.info.name}`,
+        );
+      const decoded = decodeMerged(call, merged);
+      requireName(call, decoded);
+      return {
+        sent: normalizeMetadata(call, decoded),
+        hasOwners: true,
+        storesTimes: definition !== undefined && !call.info.subresource && hasEmptyMetadata(merged),
+        validate: () => rejectNulls(call, decoded),
+      };
     },
-    validate: () => rejectNulls(call, merged),
   });
 }
 
@@ -66,12 +78,18 @@ function requireType({ apiVersion, kind }: Unstructured, { empty }: FieldManager
   throw badRequest(`invalid object type: ${version}, Kind=${kind ?? ''}`);
 }
 
-/** Upstream can't apply to a custom resource's Scale until some manager owns its replica count. */
-function rejectUnownedScale({ resource, info }: ApiCall, live: Unstructured): void {
-  if (!resource.definition || info.subresource !== 'scale' || live.metadata?.managedFields) return;
-  const message =
-    'failed to create manager for existing fields: failed to convert live object (/; autoscaling/v1, Kind=Scale) to proper version: request to convert CR to an invalid group/version: autoscaling/v1';
-  throw new ApiError({ code: 500, message });
+/** Kubernetes 1.34 fails every apply to a custom resource's Scale that has no conflict. */
+function customScaleError(prefix: string): ApiError {
+  const message = `${prefix}; autoscaling/v1, Kind=Scale) to proper version: request to convert CR to an invalid group/version: autoscaling/v1`;
+  return new ApiError({ code: 500, message });
+}
+
+/** In a custom resource, upstream counts `labels: {}` as a change, although storage drops it. */
+function hasEmptyMetadata({ metadata = {} }: Unstructured): boolean {
+  const { labels, annotations, finalizers, ownerReferences } = metadata;
+  return [labels, annotations, finalizers, ownerReferences].some(
+    (value) => value !== undefined && Object.keys(value ?? {}).length === 0,
+  );
 }
 
 /** Throws ApiError 500, as upstream does, for a malformed value such as a quantity. */

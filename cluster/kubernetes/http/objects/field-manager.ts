@@ -2,6 +2,7 @@ import type { Unstructured } from 'course/kit';
 import { findKindType } from '#apimachinery';
 import type { ServedResource } from '../../apiserver/catalog/served-resource.ts';
 import { getWriteRules } from '../../apiserver/catalog/write-rules.ts';
+import { hasConversionWebhook } from '../../apiserver/crd/conversion/convert-objects.ts';
 import { getCustomMergeSchema } from '../../apiserver/crd/merge-schema.ts';
 import type { FieldManager } from '../../objects/apply/field-manager.ts';
 import { type Comparison, compareValues } from '../../objects/apply/fields/compare-values.ts';
@@ -11,6 +12,7 @@ import {
   toFieldSet,
 } from '../../objects/apply/fields/field-set.ts';
 import { getTypeSchema, type MergeSchema } from '../../objects/apply/fields/merge-schema.ts';
+import { validateApplied } from '../../objects/apply/fields/validate-applied.ts';
 import { normalizeEmptyFields } from '../../objects/empty-fields.ts';
 import type { ApiCall } from '../api-call.ts';
 
@@ -31,6 +33,7 @@ export function createFieldManager(call: ApiCall): FieldManager {
     hasMutableSchema: !isScale && resource.definition !== undefined,
     empty: normalizeEmptyFields({ apiVersion: type.apiVersion, kind: type.kind }),
     filter,
+    findVersionError: (apiVersion, object) => findVersionError(call, apiVersion, object),
     compareInVersion(apiVersion, before, after) {
       const { changed, removed } = compareInVersion(call, apiVersion, before, after);
       // Upstream only knows a custom resource's reset fields in the request's own version.
@@ -53,6 +56,17 @@ function getSchema({
 }: Pick<ServedResource, 'apiVersion' | 'kind' | 'definition'>): MergeSchema {
   if (definition) return getCustomMergeSchema(definition.schema?.openAPIV3Schema);
   return getTypeSchema(findKindType(apiVersion, kind)!);
+}
+
+/** Without a conversion webhook, a custom resource must fit the other version's schema as it is. */
+function findVersionError(
+  { apiserver: { catalog }, resource }: ApiCall,
+  apiVersion: string,
+  object: Unstructured,
+): string | undefined {
+  const crd = resource.definition && catalog.customResources.find(resource);
+  const target = crd && !hasConversionWebhook(crd) && catalog.find({ ...resource, apiVersion });
+  return target ? validateApplied(object, getSchema(target))[0] : undefined;
 }
 
 /** A version that isn't served is assumed to have the same fields as the request's. */

@@ -27,7 +27,7 @@ export function handlePatch(call: ApiCall): WebResponse {
     build(live) {
       const { object, warnings } = patchView(call, live as Stored<Unstructured>, patch);
       call.warn(warnings);
-      return normalizeMetadata(call, object);
+      return { sent: normalizeMetadata(call, object) };
     },
   });
 }

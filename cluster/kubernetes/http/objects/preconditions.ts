@@ -78,10 +78,21 @@ export function checkDeletePreconditions(
   }
 }
 
+/** The resources that the real apiserver stores under another name. */
+const upstreamKeys: ReadonlyMap<string, string> = new Map([
+  ['apiservices', 'apiregistration.k8s.io/apiservices'],
+  ['customresourcedefinitions', 'apiextensions.k8s.io/customresourcedefinitions'],
+  ['endpoints', 'services/endpoints'],
+  ['ingresses', 'ingress'],
+  ['nodes', 'minions'],
+  ['replicationcontrollers', 'controllers'],
+  ['services', 'services/specs'],
+]);
+
 function uidConflict({ resource, info }: ApiCall, expected: string, actual: string): ApiError {
   const prefix = resource.definition
     ? customResourceKeyPrefix(resource)
-    : resourceKeyPrefix(resource);
+    : resourceKeyPrefix({ resource: upstreamKeys.get(resource.resource) ?? resource.resource });
   const key = prefix + [info.namespace, info.name].filter(Boolean).join('/');
   const message = `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${describeUids(expected, actual)}`;
   return conflict(resource, info.name, message);

@@ -44,6 +44,7 @@ export function finishUpdate(
   { resource, info }: ApiCall,
   object: Unstructured,
   old: Stored<Unstructured>,
+  storesTimes: boolean,
 ): Unstructured {
   const { generation = [] } = getWriteRules(resource, info.subresource);
   // In a custom resource, null and an empty list differ from a missing field.
@@ -52,13 +53,17 @@ export function finishUpdate(
   const changed = Object.keys({ ...object, ...old }).filter(
     (name) => name !== 'metadata' && hasChanged(name),
   );
-  if (changed.length === 0 && deepEqual(omitTimes(object), omitTimes(old))) return old;
+  if (!storesTimes && changed.length === 0 && deepEqual(omitTimes(object), omitTimes(old)))
+    return old;
   const isNewGeneration =
     changed.some((name) => name !== 'status' && name !== 'apiVersion') ||
     generation.some(hasChanged);
-  const current = object.metadata?.generation;
-  if (!isNewGeneration || current === undefined) return object;
-  return { ...object, metadata: { ...object.metadata, generation: current + 1 } };
+  const current = old.metadata.generation;
+  if (current === undefined) return object;
+  return {
+    ...object,
+    metadata: { ...object.metadata, generation: current + (isNewGeneration ? 1 : 0) },
+  };
 }
 
 /** Copies the fields at these paths from `source`. Copying `metadata` leaves the owners alone. */

@@ -16,7 +16,7 @@ export function createObject(call: ApiCall): WebResponse {
     ...metadata
   } = object.metadata ?? {};
   const sent = normalizeMetadata(call, { ...object, metadata });
-  return performWrite(call, { stored: undefined, build: () => sent });
+  return performWrite(call, { stored: undefined, build: () => ({ sent }) });
 }
 
 /** Handles `PUT` for an object or one of its subresources. */
@@ -25,18 +25,19 @@ export function updateObject(call: ApiCall): WebResponse {
   call.warn(warnings);
   const sent = normalizeMetadata(call, object);
   requireName(call, object);
-  const stored = findStored(call, hasRestBehavior(call.resource, 'createsOnUpdate'));
-  return performWrite(call, { stored, build: () => sent });
+  const stored = findStored(call);
+  return performWrite(call, { stored, build: () => ({ sent }) });
 }
 
 /**
- * Returns the requested object, or undefined if it doesn't exist and the request may create it.
- * Otherwise, throws ApiError 404. A write to a subresource never creates an object.
+ * Returns the object that a PUT or an apply refers to, or undefined if the request creates it.
+ * Throws ApiError 404 if it can't. An apply can create any kind, except through a subresource.
  */
 export function findStored(
-  { registry, info }: ApiCall,
-  mayCreate: boolean,
+  { registry, resource, info }: ApiCall,
+  { isApply = false } = {},
 ): Stored<Unstructured> | undefined {
   const get = () => registry.get(info.namespace, info.name);
-  return mayCreate && !info.subresource ? unlessGone(get) : get();
+  const mayCreate = hasRestBehavior(resource, 'createsOnUpdate') || (isApply && !info.subresource);
+  return mayCreate ? unlessGone(get) : get();
 }

@@ -1,10 +1,12 @@
 import {
+  ApiError,
   type ApiResource,
   isReleased,
   keepServerFields,
   type Namespace,
   type Stored,
   type Unstructured,
+  unlessGone,
 } from 'course/kit';
 import { isNamespace } from '../../apiserver/admission/request.ts';
 import { statusSubresources } from '../../apiserver/admission/subresource-view.ts';
@@ -25,12 +27,19 @@ import { findView } from './views.ts';
 export interface Write {
   /** The object to replace, or undefined to create one. */
   readonly stored: Stored<Unstructured> | undefined;
-  /** Returns the new object, decoded. `live` is the stored one as the client would read it. */
-  build(live: Unstructured | undefined, fieldManager: FieldManager): Unstructured;
-  /** True for an apply, whose `build` records the owners, so that it doesn't own the defaults. */
-  readonly isApply?: boolean;
-  /** Runs after the preconditions have been checked. Throws ApiError to reject the new object. */
-  validate?(): void;
+  /** `live` is the stored object as the client would read it. */
+  build(live: Unstructured | undefined, fieldManager: FieldManager): BuiltObject;
+}
+
+export interface BuiltObject {
+  /** The new object, decoded. */
+  readonly sent: Unstructured;
+  /** True for an apply, which records its owners before defaulting, and so owns no defaults. */
+  readonly hasOwners?: boolean;
+  /** Whether new timestamps in `managedFields` are stored even if nothing else changes. */
+  readonly storesTimes?: boolean;
+  /** Runs after the preconditions have been checked. Throws ApiError to reject the object. */
+  readonly validate?: () => void;
 }
 
 /**
@@ -45,27 +54,26 @@ export interface Write {
  * All of it is synchronous, so no other write can interleave.
  * Upstream: apiserver pkg/endpoints/handlers, create.go, update.go and patch.go.
  */
-export function performWrite(call: ApiCall, write: Write): WebResponse {
-  const { stored } = write;
+export function performWrite(call: ApiCall, { stored, build }: Write): WebResponse {
   const view = findView(call);
   const fieldManager = createFieldManager(call);
   const live = stored && normalizeEmptyFields(view.open(stored));
-  const sent = write.build(live, fieldManager);
+  const { sent, hasOwners, storesTimes = false, validate } = build(live, fieldManager);
   const defaulted =
     call.info.subresource === 'scale' ? sent : call.apiserver.applyDefaults(call.resource, sent);
-  const object = write.isApply ? defaulted : withOwners(call, fieldManager, live, defaulted);
+  const object = hasOwners ? defaulted : withOwners(call, fieldManager, live, defaulted);
 
   if (!stored) {
     checkCreatePreconditions(call, object);
-    write.validate?.();
+    validate?.();
     const created = create(call, object);
     const warnings = getUnsupportedWarnings(call, sent);
     return respondWithObject(call, created, { status: 201, warnings });
   }
   const whole = view.close(object, stored);
   checkUpdatePreconditions(call, object, stored);
-  write.validate?.();
-  const updated = update(call, restoreEmptyFields(whole, stored), stored);
+  validate?.();
+  const updated = update(call, restoreEmptyFields(whole, stored), stored, storesTimes);
   call.warn(getUnsupportedWarnings(call, sent, stored));
   return respondWithObject(call, view.show(updated));
 }
@@ -92,15 +100,30 @@ function create(call: ApiCall, object: Unstructured): Stored<Unstructured> {
   // An update or a patch that creates the object needs the `create` permission too.
   // Upstream: apiserver pkg/endpoints/handlers/update.go, withAuthorization.
   if (info.verb !== 'create') apiserver.auth.requireAccess({ ...info, verb: 'create', user });
-  const { resourceVersion: _, ...metadata } = object.metadata ?? {};
+  const { resourceVersion, ...metadata } = object.metadata ?? {};
   warnAboutUnqualifiedFinalizers(call, metadata.finalizers);
-  return call.registry.create({ ...object, metadata });
+  try {
+    const created = call.registry.create({ ...object, metadata });
+    // Storage never sees a dry run, so nothing replaces the resourceVersion that was sent.
+    return call.writeOptions.dryRun ? withResourceVersion(created, resourceVersion) : created;
+  } catch (error) {
+    throw explainTerminating(call, metadata.name, error);
+  }
+}
+
+/** If a name is taken by an object that is being deleted, the error says so. */
+function explainTerminating({ registry, info }: ApiCall, name = '', error: unknown): unknown {
+  if (!(error instanceof ApiError) || error.status.reason !== 'AlreadyExists') return error;
+  if (!unlessGone(() => registry.get(info.namespace, name))?.metadata.deletionTimestamp)
+    return error;
+  return new ApiError({ ...error.status, message: `object is being deleted: ${error.message}` });
 }
 
 function update(
   call: ApiCall,
   sent: Unstructured,
   stored: Stored<Unstructured>,
+  storesTimes: boolean,
 ): Stored<Unstructured> {
   const { apiserver, user, resource, info, writeOptions } = call;
   const object = prepareUpdate(call, sent, stored);
@@ -113,14 +136,21 @@ function update(
     hooks: {
       // The registry's `updateStatus` only takes the status, but its owners are in the metadata.
       ...(isStatus && { beforeDefaults: (input) => ({ ...input, metadata }) }),
-      afterAdmission: (admitted, old) => finishUpdate(call, admitted, old),
+      afterAdmission: (admitted, old) => finishUpdate(call, admitted, old, storesTimes),
     },
   });
   const updated = isStatus ? registry.updateStatus(object) : registry.update(object);
-  if (!isRemoved) return updated;
-  // This version of the object was never stored, so it has no resourceVersion of its own.
-  const { resourceVersion } = stored.metadata;
-  return { ...updated, metadata: { ...updated.metadata, resourceVersion } };
+  // This version of a removed object was never stored, so it has no resourceVersion of its own.
+  return isRemoved ? withResourceVersion(updated, stored.metadata.resourceVersion) : updated;
+}
+
+function withResourceVersion(
+  object: Stored<Unstructured>,
+  resourceVersion: string | undefined,
+): Stored<Unstructured> {
+  return resourceVersion
+    ? { ...object, metadata: { ...object.metadata, resourceVersion } }
+    : object;
 }
 
 function hasNamespaceFinalizers(resource: ApiResource, object: Unstructured): boolean {

@@ -64,6 +64,7 @@ export function applyObject(
   const fields = fieldManager.filter(listFields(applied, schema));
 
   let after = mergeValues(before, applied, schema) as Unstructured;
+  requireConvertible(fieldManager, { previous, others }, before, after);
   if (previous && !isEmpty(subtract(previous.fields, fields))) {
     const owned = union(fields, ...others.map((owner) => owner.fields));
     after = pruneFields(after, schema, previous.fields, owned) as Unstructured;
@@ -94,6 +95,29 @@ function requireValid(applied: Unstructured, schema: MergeSchema): void {
   const object = `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}; ${version}, Kind=${kind}`;
   const message = `failed to create typed patch object (${object}): ${detail}`;
   throw new ApiError({ code: 500, message });
+}
+
+/**
+ * Throws ApiError 500, as upstream does, if an apply adds a field that doesn't exist in some owner's
+ * API version.
+ */
+function requireConvertible(
+  { findVersionError, empty }: FieldManager,
+  { previous, others }: { previous: Owner | undefined; others: readonly Owner[] },
+  before: Unstructured,
+  after: Unstructured,
+): void {
+  for (const owner of previous ? [previous, ...others] : others) {
+    const { apiVersion } = owner;
+    const error = apiVersion !== empty.apiVersion && findVersionError?.(apiVersion, after);
+    if (!error || findVersionError?.(apiVersion, before)) continue;
+    const pruning =
+      owner === previous
+        ? 'failed to convert merged object to last applied version'
+        : `failed add back owned items: failed to convert merged object at version ${apiVersion}`;
+    const step = previous ? `failed to prune fields: ${pruning}` : 'failed to convert new object';
+    throw new ApiError({ code: 500, message: `${step}: ${error}` });
+  }
 }
 
 /**

@@ -21,6 +21,8 @@ export interface FieldManager {
   readonly empty: Unstructured;
   /** Drops the fields that this request can't change, and so can't own. */
   filter(set: FieldSet): FieldSet;
+  /** Describes why an object isn't valid in another API version. Returns undefined if it is. */
+  findVersionError?(apiVersion: string, object: Unstructured): string | undefined;
   /** Compares two objects for an owner whose paths refer to another API version. */
   compareInVersion?(apiVersion: string, before: Unstructured, after: Unstructured): Comparison;
 }

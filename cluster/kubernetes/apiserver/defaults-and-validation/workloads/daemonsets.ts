@@ -1,4 +1,5 @@
-import { type DaemonSet, deepEqual, type ResourceStrategy } from 'course/kit';
+import { type DaemonSet, deepEqual, type Unstructured } from 'course/kit';
+import type { ClusterStrategy } from '../cluster-strategy.ts';
 import { validateNonNegativeFields } from '../fields/counts.ts';
 import { defaultPodTemplate } from '../pods/default-pod-spec.ts';
 import { validatePodTemplateSpec } from '../pods/pod-templates.ts';
@@ -16,15 +17,12 @@ const templateGenerationAnnotation = 'deprecated.daemonset.template.generation';
 /**
  * Upstream: SetDefaults_DaemonSet, ValidateDaemonSet and pkg/registry/apps/daemonset/strategy.go.
  */
-export const daemonSetStrategy: Partial<ResourceStrategy> = {
-  default(object) {
-    const { spec } = object as DaemonSet;
-    const updateStrategy = defaultUpdateStrategy(spec?.updateStrategy, {
-      maxSurge: 0,
-      maxUnavailable: 1,
-    });
-    const template = defaultPodTemplate(spec?.template);
-    return { ...object, spec: { revisionHistoryLimit: 10, ...spec, template, updateStrategy } };
+export const daemonSetStrategy: Partial<ClusterStrategy> = {
+  default: defaultDaemonSet,
+  // Upstream's conversion between versions adds this annotation, so the writer owns it.
+  defaultDecoded({ metadata, ...object }) {
+    const annotations = { [templateGenerationAnnotation]: '0', ...metadata?.annotations };
+    return defaultDaemonSet({ ...object, metadata: { ...metadata, annotations } });
   },
   admit(object, old) {
     const { metadata, spec } = object as DaemonSet;
@@ -54,3 +52,13 @@ export const daemonSetStrategy: Partial<ResourceStrategy> = {
     ];
   },
 };
+
+function defaultDaemonSet(object: Unstructured): Unstructured {
+  const { spec } = object as DaemonSet;
+  const updateStrategy = defaultUpdateStrategy(spec?.updateStrategy, {
+    maxSurge: 0,
+    maxUnavailable: 1,
+  });
+  const template = defaultPodTemplate(spec?.template);
+  return { ...object, spec: { revisionHistoryLimit: 10, ...spec, template, updateStrategy } };
+}
