@@ -5,6 +5,7 @@ import { type FindNamespace, requireNamespace } from '../defaults-and-validation
 import { applyDefaults } from './apply-defaults.ts';
 import { hasConversionWebhook } from './conversion/convert-objects.ts';
 import type { CrdVersion } from './crd.ts';
+import { dropEmptyMetadataMarker } from './empty-metadata.ts';
 import { pruneFields, withStandardFields } from './prune-fields.ts';
 import type { RuleContext } from './rules/compile-rule.ts';
 import { getStorageResource } from './served-resources.ts';
@@ -59,7 +60,8 @@ export function customResourceConverter(
 ): Pick<VersionConverter, 'read' | 'write'> {
   const { apiVersion } = resource;
   return {
-    read(object) {
+    read(stored) {
+      const object = dropEmptyMetadataMarker(stored);
       const definition = catalog.customResources.find(resource);
       const needsRelabel = !definition || !hasConversionWebhook(definition) || !object.apiVersion;
       const converted = needsRelabel ? { ...object, apiVersion } : object;

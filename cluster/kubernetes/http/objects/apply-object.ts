@@ -1,8 +1,10 @@
 import { ApiError, badRequest, invalid, type JsonObject, type Unstructured } from 'course/kit';
 import { applyDefaults } from '../../apiserver/crd/apply-defaults.ts';
+import { markEmptyMetadata } from '../../apiserver/crd/empty-metadata.ts';
 import { validateValue } from '../../apiserver/crd/validate-value.ts';
 import { applyObject } from '../../objects/apply/apply-object.ts';
 import type { FieldManager } from '../../objects/apply/field-manager.ts';
+import { isSameJson } from '../../objects/apply/fields/compare-values.ts';
 import { checkObject } from '../../objects/decoding/check-object.ts';
 import { type ParsedBody, parseBody } from '../../objects/decoding/parse-body.ts';
 import type { ApiCall } from '../api-call.ts';
@@ -35,16 +37,16 @@ export function handleApply(call: ApiCall): WebResponse {
           'failed to create manager for existing fields: failed to convert live object (/',
         );
       const merged = applyObject(fieldManager, { live, applied, force });
-      if (isCustomScale)
+      if (isCustomScale && !isSameJson(merged.spec, live?.spec))
         throw customScaleError(
           `failed to convert new object (${call.info.namespace}/${call.info.name}`,
         );
       const decoded = decodeMerged(call, merged);
       requireName(call, decoded);
+      const sent = normalizeMetadata(call, decoded);
       return {
-        sent: normalizeMetadata(call, decoded),
+        sent: definition && !call.info.subresource ? markEmptyMetadata(sent, merged) : sent,
         hasOwners: true,
-        storesTimes: definition !== undefined && !call.info.subresource && hasEmptyMetadata(merged),
         validate: () => rejectNulls(call, decoded),
       };
     },
@@ -78,18 +80,10 @@ function requireType({ apiVersion, kind }: Unstructured, { empty }: FieldManager
   throw badRequest(`invalid object type: ${version}, Kind=${kind ?? ''}`);
 }
 
-/** Kubernetes 1.34 fails every apply to a custom resource's Scale that has no conflict. */
+/** Kubernetes 1.34 fails an apply to a custom resource's Scale, unless it shares the current count. */
 function customScaleError(prefix: string): ApiError {
   const message = `${prefix}; autoscaling/v1, Kind=Scale) to proper version: request to convert CR to an invalid group/version: autoscaling/v1`;
   return new ApiError({ code: 500, message });
-}
-
-/** In a custom resource, upstream counts `labels: {}` as a change, although storage drops it. */
-function hasEmptyMetadata({ metadata = {} }: Unstructured): boolean {
-  const { labels, annotations, finalizers, ownerReferences } = metadata;
-  return [labels, annotations, finalizers, ownerReferences].some(
-    (value) => value !== undefined && Object.keys(value ?? {}).length === 0,
-  );
 }
 
 /** Throws ApiError 500, as upstream does, for a malformed value such as a quantity. */

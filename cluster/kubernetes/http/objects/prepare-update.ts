@@ -44,7 +44,6 @@ export function finishUpdate(
   { resource, info }: ApiCall,
   object: Unstructured,
   old: Stored<Unstructured>,
-  storesTimes: boolean,
 ): Unstructured {
   const { generation = [] } = getWriteRules(resource, info.subresource);
   // In a custom resource, null and an empty list differ from a missing field.
@@ -53,8 +52,7 @@ export function finishUpdate(
   const changed = Object.keys({ ...object, ...old }).filter(
     (name) => name !== 'metadata' && hasChanged(name),
   );
-  if (!storesTimes && changed.length === 0 && deepEqual(omitTimes(object), omitTimes(old)))
-    return old;
+  if (changed.length === 0 && deepEqual(omitTimes(object), omitTimes(old))) return old;
   const isNewGeneration =
     changed.some((name) => name !== 'status' && name !== 'apiVersion') ||
     generation.some(hasChanged);

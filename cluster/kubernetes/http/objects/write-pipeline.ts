@@ -36,8 +36,6 @@ export interface BuiltObject {
   readonly sent: Unstructured;
   /** True for an apply, which records its owners before defaulting, and so owns no defaults. */
   readonly hasOwners?: boolean;
-  /** Whether new timestamps in `managedFields` are stored even if nothing else changes. */
-  readonly storesTimes?: boolean;
   /** Runs after the preconditions have been checked. Throws ApiError to reject the object. */
   readonly validate?: () => void;
 }
@@ -58,7 +56,7 @@ export function performWrite(call: ApiCall, { stored, build }: Write): WebRespon
   const view = findView(call);
   const fieldManager = createFieldManager(call);
   const live = stored && normalizeEmptyFields(view.open(stored));
-  const { sent, hasOwners, storesTimes = false, validate } = build(live, fieldManager);
+  const { sent, hasOwners, validate } = build(live, fieldManager);
   const defaulted =
     call.info.subresource === 'scale' ? sent : call.apiserver.applyDefaults(call.resource, sent);
   const object = hasOwners ? defaulted : withOwners(call, fieldManager, live, defaulted);
@@ -73,7 +71,7 @@ export function performWrite(call: ApiCall, { stored, build }: Write): WebRespon
   const whole = view.close(object, stored);
   checkUpdatePreconditions(call, object, stored);
   validate?.();
-  const updated = update(call, restoreEmptyFields(whole, stored), stored, storesTimes);
+  const updated = update(call, restoreEmptyFields(whole, stored), stored);
   call.warn(getUnsupportedWarnings(call, sent, stored));
   return respondWithObject(call, view.show(updated));
 }
@@ -123,7 +121,6 @@ function update(
   call: ApiCall,
   sent: Unstructured,
   stored: Stored<Unstructured>,
-  storesTimes: boolean,
 ): Stored<Unstructured> {
   const { apiserver, user, resource, info, writeOptions } = call;
   const object = prepareUpdate(call, sent, stored);
@@ -136,7 +133,7 @@ function update(
     hooks: {
       // The registry's `updateStatus` only takes the status, but its owners are in the metadata.
       ...(isStatus && { beforeDefaults: (input) => ({ ...input, metadata }) }),
-      afterAdmission: (admitted, old) => finishUpdate(call, admitted, old, storesTimes),
+      afterAdmission: (admitted, old) => finishUpdate(call, admitted, old),
     },
   });
   const updated = isStatus ? registry.updateStatus(object) : registry.update(object);

@@ -4,6 +4,7 @@ import {
   type Changes,
   type FieldManager,
   findChanges,
+  findNewVersionError,
   releaseChanged,
   stripFields,
 } from './field-manager.ts';
@@ -102,19 +103,18 @@ function requireValid(applied: Unstructured, schema: MergeSchema): void {
  * API version.
  */
 function requireConvertible(
-  { findVersionError, empty }: FieldManager,
+  fieldManager: FieldManager,
   { previous, others }: { previous: Owner | undefined; others: readonly Owner[] },
   before: Unstructured,
   after: Unstructured,
 ): void {
   for (const owner of previous ? [previous, ...others] : others) {
-    const { apiVersion } = owner;
-    const error = apiVersion !== empty.apiVersion && findVersionError?.(apiVersion, after);
-    if (!error || findVersionError?.(apiVersion, before)) continue;
+    const error = findNewVersionError(fieldManager, owner, before, after);
+    if (!error) continue;
     const pruning =
       owner === previous
         ? 'failed to convert merged object to last applied version'
-        : `failed add back owned items: failed to convert merged object at version ${apiVersion}`;
+        : `failed add back owned items: failed to convert merged object at version ${owner.apiVersion}`;
     const step = previous ? `failed to prune fields: ${pruning}` : 'failed to convert new object';
     throw new ApiError({ code: 500, message: `${step}: ${error}` });
   }

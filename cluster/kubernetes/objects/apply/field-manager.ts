@@ -49,6 +49,18 @@ export function findChanges(
   return { ...own, seenBy };
 }
 
+/** Describes why a write's result is no longer valid in an owner's API version, if that's so. */
+export function findNewVersionError(
+  { findVersionError, empty }: FieldManager,
+  { apiVersion }: Owner,
+  before: Unstructured,
+  after: Unstructured,
+): string | undefined {
+  if (apiVersion === empty.apiVersion || !findVersionError) return undefined;
+  const error = findVersionError(apiVersion, after);
+  return error && !findVersionError(apiVersion, before) ? error : undefined;
+}
+
 /** Returns the owner without the fields that another manager's write changes or removes. */
 export function releaseChanged(owner: Owner, changes: Changes): Owner {
   const { changed, removed } = changes.seenBy(owner);

@@ -1,5 +1,11 @@
 import type { ManagedFieldsEntry, Unstructured } from 'course/kit';
-import { type FieldManager, findChanges, releaseChanged, stripFields } from './field-manager.ts';
+import {
+  type FieldManager,
+  findChanges,
+  findNewVersionError,
+  releaseChanged,
+  stripFields,
+} from './field-manager.ts';
 import { isEmpty, isFieldSet, noFields, union } from './fields/field-set.ts';
 import {
   createWriter,
@@ -25,6 +31,9 @@ export function trackFields(
   // Once its `managedFields` have been cleared, an object isn't tracked again until the next apply.
   if (before && current.length === 0) return writeOwners(after, []);
   const live = before ?? fieldManager.empty;
+  // Upstream lets an update go through even if it can't be tracked, and gives up on the owners.
+  if (current.some((owner) => findNewVersionError(fieldManager, owner, live, after)))
+    return writeOwners(after, []);
   const { owners, schema } = reconcileOwners(current, live, fieldManager);
   return writeOwners(after, transferOwnership({ ...fieldManager, schema }, owners, live, after));
 }
