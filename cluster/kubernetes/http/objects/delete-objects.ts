@@ -55,7 +55,9 @@ function isAlreadyTerminating({ metadata }: Stored, options: DeleteOptions): boo
 /** Sets the deletion fields on a Pod, which gets them even when it's deleted immediately. */
 function markDeleted({ resource, apiserver }: ApiCall, object: Stored): Stored {
   if (resource.resource !== 'pods') return object;
+  const { generation = 0, deletionTimestamp } = object.metadata;
   const deletionFields = {
+    generation: deletionTimestamp ? generation : generation + 1,
     deletionTimestamp: formatTime(apiserver.clock.now()),
     deletionGracePeriodSeconds: 0,
   };

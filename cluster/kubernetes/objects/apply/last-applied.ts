@@ -31,7 +31,10 @@ export function updateLastApplied(object: Unstructured, applied: Unstructured): 
 
 /** Serializes exactly as kubectl does. Otherwise, its next `apply` would see a spurious change. */
 function encodeApplied({ metadata = {}, ...applied }: Unstructured): string {
-  const { [annotation]: _, ...annotations } = metadata.annotations ?? {};
+  const { [annotation]: _, ...others } = metadata.annotations ?? {};
+  const annotations = Object.fromEntries(
+    Object.entries(others).map(([key, text]) => [key, text ?? '']),
+  );
   const cleanedMetadata = metadata.annotations ? { ...metadata, annotations } : metadata;
   const text = JSON.stringify({ ...applied, metadata: cleanedMetadata }, (_, value: unknown) =>
     sortFields(value),
