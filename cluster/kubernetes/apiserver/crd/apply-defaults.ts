@@ -15,20 +15,25 @@ export function applyDefaults(
   schema: Schema,
   options: DefaultingOptions = {},
 ): unknown {
+  if (typeof value !== 'object' || value === null) return value;
   const { properties, additionalProperties, items } = schema;
   if (Array.isArray(value)) {
     if (!items) return value;
-    const entries = value.map((each) => applyDefaults(each, findItemSchema(schema), options));
+    const itemSchema = findItemSchema(schema);
+    const entries = value.map((each) => applyDefaults(each, itemSchema, options));
     return entries.some((each, i) => each !== value[i]) ? entries : value;
   }
   if (!isObject(value) || !(properties || additionalProperties)) return value;
   const declared = Object.keys(properties ?? {});
   const names = additionalProperties ? new Set([...declared, ...Object.keys(value)]) : declared;
-  const changes = [...names].flatMap((name): [string, unknown][] => {
+  const changes: [string, unknown][] = [];
+  for (const name of names) {
     const before = Object.hasOwn(value, name) ? value[name] : undefined;
+    // A scalar that is set stays as it is.
+    if (before !== undefined && typeof before !== 'object') continue;
     const after = defaultField(before, findFieldSchema(schema, name) ?? {}, options);
-    return after === before ? [] : [[name, after]];
-  });
+    if (after !== before) changes.push([name, after]);
+  }
   // Avoid the copy: most objects need no defaults, and some are large.
   if (changes.length === 0) return value;
   const merged = [...Object.entries(value), ...changes];
@@ -41,5 +46,9 @@ function defaultField(value: unknown, schema: Schema, options: DefaultingOptions
   const isTyped = type !== undefined || schema['x-kubernetes-int-or-string'];
   const isMissing = value === undefined || (value === null && isTyped && !nullable);
   if (isMissing && fallback === undefined) return options.keepsNulls ? value : undefined;
-  return applyDefaults(isMissing ? structuredClone(fallback) : value, schema, options);
+  return applyDefaults(isMissing ? copyDefault(fallback) : value, schema, options);
+}
+
+function copyDefault(value: unknown): unknown {
+  return typeof value === 'object' ? structuredClone(value) : value;
 }

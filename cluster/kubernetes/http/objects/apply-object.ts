@@ -108,8 +108,12 @@ function rejectNulls({ resource, info }: ApiCall, merged: Unstructured): void {
   const { metadata: _, status, ...fields } = merged;
   const withStatus = resource.definition?.subresources?.status ? fields : { ...fields, status };
   const written = info.subresource ? { status } : withStatus;
+  if (!containsNull(written)) return;
   const defaulted = applyDefaults(written, schema, { keepsNulls: true });
-  if (applyDefaults(defaulted, schema) === defaulted) return;
   const errors = validateValue(defaulted, schema).filter(({ badValue }) => badValue === 'null');
   if (errors.length > 0) throw invalid(resource, info.name, errors);
+}
+
+function containsNull(value: unknown): boolean {
+  return value === null || (typeof value === 'object' && Object.values(value).some(containsNull));
 }

@@ -1,5 +1,6 @@
 import { ApiError, invalid, type Patch, type Stored, type Unstructured } from 'course/kit';
 import { invalidValue, patchTypedObject } from '#apimachinery';
+import { writeOwners } from '../../objects/apply/owners.ts';
 import { checkObject } from '../../objects/decoding/check-object.ts';
 import type { ApiCall } from '../api-call.ts';
 import {
@@ -25,7 +26,10 @@ export function handlePatch(call: ApiCall): WebResponse {
   return performWrite(call, {
     stored: call.registry.get(call.info.namespace, call.info.name),
     build(live) {
-      const { object, warnings } = patchView(call, live as Stored<Unstructured>, patch);
+      // Patching copies the object. Its owners can be most of it, and a subresource ignores them.
+      const skipsOwners = call.info.subresource !== '' && patch.type !== 'json';
+      const before = skipsOwners ? writeOwners(live!, []) : live;
+      const { object, warnings } = patchView(call, before as Stored<Unstructured>, patch);
       call.warn(warnings);
       return { sent: normalizeMetadata(call, object) };
     },
@@ -41,7 +45,12 @@ function readPatch({ request }: ApiCall): Patch {
 
 function patchView(call: ApiCall, before: Stored<Unstructured>, patch: Patch) {
   const type = findCallType(call);
-  const patched = patchTypedObject(before, patch, { type, merges: call.apiserver.merges });
+  // A custom resource has no strategic merge patch, not even for its Scale.
+  const patchType = call.resource.definition ? undefined : type;
+  const patched = patchTypedObject(before, patch, {
+    type: patchType,
+    merges: call.apiserver.merges,
+  });
   try {
     if (patched.kind && patched.kind !== before.kind)
       throw new Error(`kind must be ${before.kind}`);

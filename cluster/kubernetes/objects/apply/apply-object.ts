@@ -66,7 +66,9 @@ export function applyObject(
 
   let after = mergeValues(before, applied, schema) as Unstructured;
   requireConvertible(fieldManager, { previous, others }, before, after);
-  if (previous && !isEmpty(subtract(previous.fields, fields))) {
+  const stripped = stripFields(fields);
+  const isSameSet = isSameJson(previous?.fields, stripped);
+  if (previous && !isSameSet && !isEmpty(subtract(previous.fields, fields))) {
     const owned = union(fields, ...others.map((owner) => owner.fields));
     after = pruneFields(after, schema, previous.fields, owned) as Unstructured;
   }
@@ -81,7 +83,7 @@ export function applyObject(
     : timeField(now);
   return writeOwners(isKubectl ? updateLastApplied(after, applied) : after, [
     ...others.map((owner) => releaseChanged(owner, changes)),
-    { ...writer, ...time, fields: stripFields(fields) },
+    { ...writer, ...time, fields: stripped },
   ]);
 }
 

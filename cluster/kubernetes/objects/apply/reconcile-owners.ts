@@ -74,7 +74,7 @@ function reconcileChildren(
   schema: MergeSchema,
 ): Reconciled {
   const result = { shares: [...shares], schema };
-  if (schema.type === 'list' && schema.element?.type !== 'map') return result;
+  if (schema.type === 'list' && !hasNestedCollections(schema.element!)) return result;
   const items = schema.type === 'list' ? splitValue(value, schema) : undefined;
   for (const element of new Set(shares.flatMap((share) => listElements(share ?? noFields)))) {
     const childSchema = findChildSchema(schema, element);
@@ -103,6 +103,13 @@ const scalarTypes: ReadonlySet<MergeSchema['type']> = new Set([
   'boolean',
   'scalar',
 ]);
+
+/** Returns false for the items of most lists, which have nothing to adapt. */
+function hasNestedCollections({ type, isAtomic, fields, element }: MergeSchema): boolean {
+  if (type !== 'map') return false;
+  if (isAtomic || element) return true;
+  return fields!.values().some((field) => !scalarTypes.has(field.type));
+}
 
 function replaceChild(schema: MergeSchema, element: string, child: MergeSchema): MergeSchema {
   if (!findDeclaredField(schema, element)) return { ...schema, element: child };

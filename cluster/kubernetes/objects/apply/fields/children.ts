@@ -58,13 +58,14 @@ export function toPathElement(item: unknown, { keys = [], element }: MergeSchema
 
 function splitList(list: readonly unknown[], schema: MergeSchema): Children {
   const children = new Map<string, Child>();
-  for (const [element, items] of Map.groupBy(list, (item) => toPathElement(item, schema))) {
-    children.set(
-      element,
-      items.length === 1
-        ? { value: items[0], schema: schema.element ?? untypedSchema }
-        : { value: items, schema: atomicSchema, isRepeated: true },
-    );
+  const itemSchema = schema.element ?? untypedSchema;
+  for (const item of list) {
+    const element = toPathElement(item, schema);
+    const first = children.get(element);
+    if (!first) children.set(element, { value: item, schema: itemSchema });
+    else if (first.isRepeated) (first.value as unknown[]).push(item);
+    else
+      children.set(element, { value: [first.value, item], schema: atomicSchema, isRepeated: true });
   }
   return children;
 }

@@ -15,7 +15,7 @@ export function listFields(value: unknown, schema: MergeSchema): FieldSet {
 function listChildren(children: Children): FieldSet {
   const set: Record<string, FieldSet> = {};
   for (const [element, { value, schema, isDeclared }] of children) {
-    const below = splitValue(value, schema);
+    const below = typeof value === 'object' ? splitValue(value, schema) : undefined;
     const isOwned = !isDeclared || (below?.size === 0 && isObject(value));
     const node = below ? createNode(isOwned, listChildren(below)) : noFields;
     if (node) set[element] = node;
