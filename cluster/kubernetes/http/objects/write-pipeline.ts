@@ -43,11 +43,12 @@ export interface BuiltObject {
 /**
  * Performs a client's write to an object or a subresource, in upstream's order:
  *
- * 1. Build the new object and fill in its defaults.
- * 2. Record the owners of its fields.
+ * 1. Build the new object.
+ * 2. Record the owners of its fields. Except in an apply, the writer also owns their defaults.
  * 3. Check the preconditions.
  * 4. Reset the fields that this write can't change.
- * 5. In the registry, run admission, settle the generation and timestamps, validate, and write once.
+ * 5. In the registry, set defaults, run admission, settle the generation and the timestamps,
+ *    validate, and write once.
  *
  * All of it is synchronous, so no other write can interleave.
  * Upstream: apiserver pkg/endpoints/handlers, create.go, update.go and patch.go.
@@ -57,9 +58,7 @@ export function performWrite(call: ApiCall, { stored, build }: Write): WebRespon
   const fieldManager = createFieldManager(call);
   const live = stored && normalizeEmptyFields(view.open(stored));
   const { sent, hasOwners, validate } = build(live, fieldManager);
-  const defaulted =
-    call.info.subresource === 'scale' ? sent : call.apiserver.applyDefaults(call.resource, sent);
-  const object = hasOwners ? defaulted : withOwners(call, fieldManager, live, defaulted);
+  const object = hasOwners ? sent : withOwners(call, fieldManager, live, sent);
 
   if (!stored) {
     checkCreatePreconditions(call, object);
@@ -76,15 +75,20 @@ export function performWrite(call: ApiCall, { stored, build }: Write): WebRespon
   return respondWithObject(call, view.show(updated));
 }
 
-/** Fields are tracked in the form that clients see, which differs in its empty values. */
+/**
+ * Records the owners of an object as clients will see it: with its defaults, and with Go's empty
+ * values. The object itself only gets its defaults in the registry.
+ */
 function withOwners(
-  { resource }: ApiCall,
+  { resource, info, apiserver }: ApiCall,
   fieldManager: FieldManager,
   live: Unstructured | undefined,
   object: Unstructured,
 ): Unstructured {
   const { managedFields: sent, ...metadata } = object.metadata ?? {};
-  const after = normalizeEmptyFields(object, { keepsEmptyLists: true });
+  const defaulted =
+    info.subresource === 'scale' ? object : apiserver.applyDefaults(resource, object);
+  const after = normalizeEmptyFields(defaulted, { keepsEmptyLists: true });
   // An empty list clears the owners, except that decoding a custom resource drops it.
   const withSent = resource.definition
     ? after
