@@ -89,11 +89,16 @@ const upstreamKeys: ReadonlyMap<string, string> = new Map([
   ['services', 'services/specs'],
 ]);
 
-function uidConflict({ resource, info }: ApiCall, expected: string, actual: string): ApiError {
+function uidConflict(
+  { resource, info, writeOptions }: ApiCall,
+  expected: string,
+  actual: string,
+): ApiError {
   const prefix = resource.definition
     ? customResourceKeyPrefix(resource)
     : resourceKeyPrefix({ resource: upstreamKeys.get(resource.resource) ?? resource.resource });
-  const key = prefix + [info.namespace, info.name].filter(Boolean).join('/');
+  const path = prefix + [info.namespace, info.name].filter(Boolean).join('/');
+  const key = writeOptions.dryRun ? path.replace('/registry', '') : path;
   const message = `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${describeUids(expected, actual)}`;
   return conflict(resource, info.name, message);
 }

@@ -78,7 +78,10 @@ function reconcileChildren(
   const items = schema.type === 'list' ? splitValue(value, schema) : undefined;
   for (const element of new Set(shares.flatMap((share) => listElements(share ?? noFields)))) {
     const childSchema = findChildSchema(schema, element);
-    if (scalarTypes.has(childSchema.type)) continue;
+    // The schema of an object's own metadata never changes.
+    const isMetadata =
+      element === 'f:metadata' && shares.every((share, i) => share === owners[i]!.fields);
+    if (isMetadata || scalarTypes.has(childSchema.type)) continue;
     const childValue = isObject(value) ? value[element.slice(2)] : items?.get(element)?.value;
     const before = shares.map((share) => share?.[element]);
     const child = reconcile(owners, before, childValue, childSchema);
