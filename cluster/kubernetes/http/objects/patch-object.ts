@@ -36,21 +36,20 @@ export function handlePatch(call: ApiCall): WebResponse {
   });
 }
 
-function readPatch({ request }: ApiCall): Patch {
-  const [type = ''] = (request.headers['content-type']?.[0] ?? '').split(';');
-  const patchType = patchTypes[type.trim()];
-  if (patchType) return { type: patchType, patch: parseJsonBody(request.body) } as Patch;
-  throw unsupportedMediaTypeError([...Object.keys(patchTypes), 'application/apply-patch+yaml']);
+function readPatch({ request, resource }: ApiCall): Patch {
+  const [header = ''] = (request.headers['content-type']?.[0] ?? '').split(';');
+  // A custom resource has no strategic merge patch, not even for its Scale.
+  const accepted = Object.keys(patchTypes).filter(
+    (each) => !resource.definition || patchTypes[each] !== 'strategic',
+  );
+  if (!accepted.includes(header.trim()))
+    throw unsupportedMediaTypeError([...accepted, 'application/apply-patch+yaml']);
+  return { type: patchTypes[header.trim()], patch: parseJsonBody(request.body) } as Patch;
 }
 
 function patchView(call: ApiCall, before: Stored<Unstructured>, patch: Patch) {
   const type = findCallType(call);
-  // A custom resource has no strategic merge patch, not even for its Scale.
-  const patchType = call.resource.definition ? undefined : type;
-  const patched = patchTypedObject(before, patch, {
-    type: patchType,
-    merges: call.apiserver.merges,
-  });
+  const patched = patchTypedObject(before, patch, { type, merges: call.apiserver.merges });
   try {
     if (patched.kind && patched.kind !== before.kind)
       throw new Error(`kind must be ${before.kind}`);
