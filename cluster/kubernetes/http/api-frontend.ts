@@ -140,6 +140,7 @@ export class ApiFrontend {
     const call = this.#prepareCall(info, request, user);
     if (call.resource.apiVersion === 'v1' && info.resource === 'endpoints')
       call.warn([endpointsDeprecation]);
+    if (call.resource.deprecationWarning) call.warn([call.resource.deprecationWarning]);
     // A review isn't a stored object, so it can't be returned as a table.
     if (info.verb === 'create' && !call.resource.isStored)
       negotiateFormat(request.headers.accept, ['Object']);

@@ -23,6 +23,8 @@ export interface ServedResource extends ApiResource {
   readonly otherVersion?: VersionConverter;
   /** For a custom resource, this version's entry in its CRD. */
   readonly definition?: CrdVersion;
+  /** For a deprecated version of a custom resource, the warning that every request gets. */
+  readonly deprecationWarning?: string | undefined;
 }
 
 /**

@@ -8,6 +8,9 @@ export interface CrdVersion {
   readonly served: boolean;
   /** True for the one version that objects are stored in. */
   readonly storage: boolean;
+  readonly deprecated?: boolean;
+  /** Replaces the default warning for requests to a deprecated version. */
+  readonly deprecationWarning?: string;
   readonly schema?: { readonly openAPIV3Schema?: Schema };
   readonly subresources?: { readonly status?: object; readonly scale?: ScalePaths };
   readonly additionalPrinterColumns?: readonly PrinterColumn[];

@@ -7,6 +7,7 @@ import {
   scaleSubresource,
   statusSubresource,
 } from '../catalog/served-resource.ts';
+import { compareVersions } from './compare-versions.ts';
 import type { Crd, CrdVersion, StoredCrd } from './crd.ts';
 
 /**
@@ -26,9 +27,29 @@ export function listServedResources(definition: StoredCrd): ServedResource[] {
         shortNames,
         categories,
         definition: version,
+        deprecationWarning: findDeprecationWarning(spec, version),
         subresources: findSubresources(version),
       }),
     );
+}
+
+/** Upstream: apiextensions-apiserver pkg/apiserver/customresource_handler.go. */
+function findDeprecationWarning(
+  { group, names, versions }: Crd['spec'],
+  version: CrdVersion,
+): string | undefined {
+  if (!version.deprecated) return undefined;
+  const [successor] = versions
+    .filter(
+      ({ served, deprecated, name }) =>
+        served && !deprecated && compareVersions(name, version.name) < 0,
+    )
+    .map(({ name }) => name)
+    .sort(compareVersions);
+  const advice = successor ? `; use ${group}/${successor} ${names.kind}` : '';
+  return (
+    version.deprecationWarning ?? `${group}/${version.name} ${names.kind} is deprecated${advice}`
+  );
 }
 
 function findSubresources({ subresources = {} }: CrdVersion): Subresource[] {

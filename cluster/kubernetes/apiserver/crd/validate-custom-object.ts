@@ -1,13 +1,13 @@
-import type { FieldError, Unstructured } from 'course/kit';
+import { deepEqual, type FieldError, type Unstructured } from 'course/kit';
 import { invalidValue } from '#apimachinery';
 import { validateObjectMeta } from '../defaults-and-validation/fields/metadata.ts';
-import { findNewErrors } from '../defaults-and-validation/fields/new-errors.ts';
 import { dnsSubdomain } from '../defaults-and-validation/fields/text-formats.ts';
 import { applyDefaults } from './apply-defaults.ts';
 import type { CrdVersion } from './crd.ts';
 import { asResource, hasRules, type RuleContext } from './rules/compile-rule.ts';
 import { evaluateRules } from './rules/evaluate-rules.ts';
 import { validateScale } from './scale-paths.ts';
+import type { Schema } from './schema.ts';
 import { validateValue } from './validate-value.ts';
 import { findDuplicateEntries } from './validation/list-types.ts';
 
@@ -32,12 +32,11 @@ export function validateCustomObject(
   const schema = version?.schema?.openAPIV3Schema ?? {};
   const scale = version?.subresources?.scale;
   const old = stored && (applyDefaults(stored, schema) as Unstructured);
-  const validateSchema = ({ metadata: _, ...fields }: Unstructured) =>
-    validateValue(fields, schema);
+  const isStatusWrite = old && version?.subresources?.status && differsOnlyInStatus(object, old);
   const hadDuplicates = old && findDuplicateEntries(old, schema).length > 0;
   const errors = [
     ...validateObjectMeta(object, dnsSubdomain, !old),
-    ...findNewErrors(validateSchema, object, old),
+    ...validateValue(object, isStatusWrite ? selectStatus(schema) : schema, '', old),
     ...(scale ? validateScale(object, scale) : []),
     ...(hadDuplicates ? [] : findDuplicateEntries(object, schema)),
   ];
@@ -48,4 +47,17 @@ export function validateCustomObject(
     ...errors,
     ...evaluateRules({ value: object, old, schema: asResource(schema), field: '' }, context),
   ];
+}
+
+/** A write to the status subresource isn't rejected for errors elsewhere in the object. */
+function selectStatus({ properties }: Schema): Schema {
+  return { properties: { status: properties?.status ?? {} } };
+}
+
+function differsOnlyInStatus(object: Unstructured, old: Unstructured): boolean {
+  const selectRest = ({ apiVersion: _, status: __, metadata, ...fields }: Unstructured) => {
+    const { labels, annotations, finalizers, ownerReferences } = metadata ?? {};
+    return { fields, labels, annotations, finalizers, ownerReferences };
+  };
+  return deepEqual(selectRest(object), selectRest(old));
 }

@@ -1,27 +1,43 @@
 import { type FieldError, isObject } from 'course/kit';
 import { invalidValue, requiredValue } from '#apimachinery';
 import { findFieldSchema, findItemSchema, type Schema } from './schema.ts';
+import { findOldField, findOldItems, isUnchanged } from './validation/ratcheting.ts';
 import { validateConstraints } from './validation/validate-constraints.ts';
 
 /**
- * Validates a value against its schema.
+ * Validates a value against its schema. `old` is the stored value at the same position, and errors
+ * in the parts that equal it are ignored.
  * Upstream, including the messages: kube-openapi pkg/validation/validate.
  */
-export function validateValue(value: unknown, schema: Schema, path = ''): FieldError[] {
+export function validateValue(
+  value: unknown,
+  schema: Schema,
+  path = '',
+  old?: unknown,
+): FieldError[] {
   const typeError = findTypeError(value, schema, path);
-  if (typeError) return [typeError];
-  return [
-    ...validateConstraints(value, schema, path),
-    ...validateChildren(value, schema, path),
-    ...validateCombinators(value, schema, path),
-  ];
+  const errors = typeError
+    ? [typeError]
+    : [
+        ...validateConstraints(value, schema, path),
+        ...validateChildren(value, schema, path, old),
+        ...validateCombinators(value, schema, path),
+      ];
+  return errors.length > 0 && isUnchanged(value, old, schema) ? [] : errors;
 }
 
-function validateChildren(value: unknown, schema: Schema, path: string): FieldError[] {
-  if (Array.isArray(value))
+function validateChildren(
+  value: unknown,
+  schema: Schema,
+  path: string,
+  old: unknown,
+): FieldError[] {
+  if (Array.isArray(value)) {
+    const oldItems = findOldItems(value, old, schema);
     return value.flatMap((each, index) =>
-      validateValue(each, findItemSchema(schema), `${path}[${index}]`),
+      validateValue(each, findItemSchema(schema), `${path}[${index}]`, oldItems[index]),
     );
+  }
   if (!isObject(value)) return [];
   const childPath = (name: string) => (path ? `${path}.${name}` : name);
   const missing = (schema.required ?? []).filter((name) => value[name] === undefined);
@@ -31,7 +47,12 @@ function validateChildren(value: unknown, schema: Schema, path: string): FieldEr
     ...Object.entries(value).flatMap(([name, each]) =>
       each === undefined
         ? []
-        : validateValue(each, findFieldSchema(schema, name) ?? {}, childPath(name)),
+        : validateValue(
+            each,
+            findFieldSchema(schema, name) ?? {},
+            childPath(name),
+            findOldField(old, schema, name),
+          ),
     ),
   ];
 }

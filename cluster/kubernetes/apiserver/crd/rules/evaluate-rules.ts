@@ -2,7 +2,7 @@ import { deepEqual, type FieldError, fieldErrorText, isObject } from 'course/kit
 import { invalidValue } from '#apimachinery';
 import type { Budget, Expression } from '../../cel/cel.ts';
 import type { Rule, Schema } from '../schema.ts';
-import { getEntryKey } from '../validation/list-types.ts';
+import { findOldItems } from '../validation/ratcheting.ts';
 import {
   compileRule,
   formatUnenforcedWarning,
@@ -73,13 +73,10 @@ function listEntries(node: ValueNode): ValueNode[] {
   const { value, old, schema, field } = node;
   if (!schema.items || !hasRules(schema.items)) return [];
   const hasKeys = schema['x-kubernetes-list-type'] === 'map';
-  const keyOf = (entry: unknown) => JSON.stringify(getEntryKey(entry, schema));
-  const stored = new Map(
-    hasKeys && Array.isArray(old) ? old.map((each) => [keyOf(each), each]) : [],
-  );
+  const oldItems = findOldItems(value as unknown[], old, schema);
   return (value as unknown[]).map((each, i) => ({
     value: each,
-    old: hasKeys ? stored.get(keyOf(each)) : undefined,
+    old: oldItems[i],
     schema: schema.items!,
     field: `${field}[${i}]`,
     list: node.list ?? (hasKeys ? undefined : node),

@@ -98,11 +98,38 @@ function validateVersions(versions: readonly CrdVersion[], context: RuleContext)
   ];
 }
 
-function validateVersion({ name = '', schema }: Partial<CrdVersion>, index: number): FieldError[] {
+function validateVersion(version: Partial<CrdVersion>, index: number): FieldError[] {
+  const { name = '', schema, deprecationWarning } = version;
   const path = `spec.versions[${index}]`;
   return [
     ...requiredIf(!schema?.openAPIV3Schema, `${path}.schema.openAPIV3Schema`),
     ...validateString(`${path}.name`, name, dns1035Label),
+    ...listWarningErrors(version).map((detail) =>
+      invalidValue(`${path}.deprecationWarning`, deprecationWarning, detail),
+    ),
+  ];
+}
+
+const maxWarningBytes = 256;
+
+function listWarningErrors({
+  deprecated,
+  deprecationWarning: text,
+}: Partial<CrdVersion>): string[] {
+  if (text === undefined) return [];
+  if (!deprecated) return ['can only be set for deprecated versions'];
+  if (text === '') return ['must not be an empty string'];
+  const countBytes = (part: string) => new TextEncoder().encode(part).length;
+  const unprintable = text.search(/[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u);
+  return [
+    ...(countBytes(text) > maxWarningBytes
+      ? [`must be <= ${maxWarningBytes} characters long`]
+      : []),
+    ...(unprintable < 0
+      ? []
+      : [
+          `must only contain printable UTF-8 characters; non-printable character found at index ${countBytes(text.slice(0, unprintable))}`,
+        ]),
   ];
 }
 
