@@ -6,6 +6,7 @@ import type { ApiCall } from './api-call.ts';
 import { findResource } from './discovery/find-discovery-entry.ts';
 import { findHandler } from './handlers.ts';
 import { allHealthy, type Health, handleHealthCheck } from './health/health-checks.ts';
+import { checkLargeIntegers } from './large-integers.ts';
 import { handleNonResourcePath } from './non-resource-paths.ts';
 import { isApply } from './objects/apply-object.ts';
 import { negotiateFormat } from './objects/response-format.ts';
@@ -141,6 +142,7 @@ export class ApiFrontend {
     if (call.resource.apiVersion === 'v1' && info.resource === 'endpoints')
       call.warn([endpointsDeprecation]);
     if (call.resource.deprecationWarning) call.warn([call.resource.deprecationWarning]);
+    checkLargeIntegers(call);
     // A review isn't a stored object, so it can't be returned as a table.
     if (info.verb === 'create' && !call.resource.isStored)
       negotiateFormat(request.headers.accept, ['Object']);

@@ -8,6 +8,7 @@ import { Kubelet } from '../components/kubelet/kubelet.ts';
 import type { SavedLines } from '../etcd/saved/saved-state.ts';
 import type { Metrics } from '../node/metrics/metrics-server.ts';
 import type { ClusterParts } from '../parts.ts';
+import { yaml } from '../yaml/read-yaml.ts';
 
 const users = {
   you: { name: 'you', groups: ['system:masters'] },
@@ -39,6 +40,7 @@ export class TestCluster {
       bindings: [],
       newUid,
       loadCel: () => expressions,
+      loadYaml: () => yaml,
       ...(access && { access }),
       ...(metrics && { metrics }),
       saved: saved ?? emptyState,

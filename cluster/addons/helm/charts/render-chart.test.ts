@@ -133,3 +133,18 @@ it("rejects output that isn't a Kubernetes object and names the template", () =>
   expect(renderLater('kind: Pod')).toThrow('invalid Kubernetes object');
   expect(renderLater('a: 1\nb: {{ "x: [" }}')).toThrow('shop/templates/a.yaml (filled), line 2');
 });
+
+it("rejects an integer that would be rounded, unless it's in a CRD", () => {
+  const renderKind = (kind: string) => {
+    const text = `{ apiVersion: v1, kind: ${kind}, metadata: { name: a }, spec: { maximum: 9223372036854775807 } }`;
+    const chart: LoadedChart = {
+      ...starterChart,
+      templates: new Map([['templates/a.yaml', text]]),
+    };
+    return kindsOf(renderChart(chart, {}, createBuiltins()));
+  };
+  expect(() => renderKind('Widget')).toThrow(
+    "a.yaml, spec.maximum: this cluster can't store 9223372036854775807 exactly",
+  );
+  expect(renderKind('CustomResourceDefinition')).toEqual(['CustomResourceDefinition']);
+});

@@ -2,7 +2,7 @@ import { isObject, type JsonObject, type ReleaseObject } from 'course/kit';
 import { HelmError } from '../helm-error.ts';
 import { type NamedTemplates, parseTemplate } from '../templates/parse-template.ts';
 import { TemplateRenderer } from '../templates/render-template.ts';
-import { parseYamlDocuments } from '../yaml/yaml.ts';
+import { parseYamlDocuments, requireExactIntegers } from '../yaml/yaml.ts';
 import type { LoadedChart } from './loaded-chart.ts';
 
 /** The built-in objects that templates read as `.Release` and `.Capabilities`. */
@@ -96,7 +96,9 @@ function capitalizeKeys(metadata: JsonObject): JsonObject {
 
 function parseObjects(source: string, text: string): RenderedObject[] {
   const fix = 'The template rendered this line from the values. Fix the template or the values.';
-  return parseYamlDocuments(`${source} (filled)`, text, fix).map((object) => {
+  const documents = parseYamlDocuments(`${source} (filled)`, text, fix);
+  requireExactIntegers(source, text);
+  return documents.map((object) => {
     const { apiVersion, kind, metadata } = isObject(object) ? object : {};
     const name = isObject(metadata) ? metadata.name : undefined;
     const requiredFields = Object.entries({ apiVersion, kind, 'metadata.name': name });

@@ -1,4 +1,5 @@
-import { parseAllDocuments, stringify } from 'yaml';
+import { isPair, parseAllDocuments, stringify, visit } from 'yaml';
+import { formatRounding, isRounded } from '../../../kubernetes/objects/decoding/rounded-integer.ts';
 import { goYamlOptions } from '../../../kubernetes/yaml/go-yaml-options.ts';
 import { normalizeLineEndings } from '../../../kubernetes/yaml/line-endings.ts';
 import { HelmError } from '../helm-error.ts';
@@ -30,6 +31,29 @@ export function parseYamlDocuments(
     const value: unknown = document.toJS();
     return value === null || value === undefined ? [] : [value];
   });
+}
+
+/**
+ * Throws a YamlError if parsing would round an integer in a manifest, before the apiserver could
+ * reject it. Like the apiserver, this accepts such integers in a CRD.
+ */
+export function requireExactIntegers(file: string, source: string): void {
+  for (const document of parseAllDocuments(source, { ...goYamlOptions, intAsBigInt: true })) {
+    if (document.get('kind') === 'CustomResourceDefinition') continue;
+    visit(document, {
+      Scalar(position, { value }, ancestors) {
+        if (position === 'key' || typeof value !== 'bigint' || !isRounded(String(value))) return;
+        const field = ancestors
+          .filter(isPair)
+          .map(({ key }) => String(key))
+          .join('.');
+        throw new YamlError(
+          `${file}, ${formatRounding(field, String(value))}.`,
+          'Use a smaller number, or a string if the field allows it.',
+        );
+      },
+    });
+  }
 }
 
 /** Formats a value as Helm's `toYaml` does, with sorted keys and no trailing newline. */

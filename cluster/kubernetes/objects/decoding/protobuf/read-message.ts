@@ -2,6 +2,7 @@ import type { JsonObject } from 'course/kit';
 import type { ApiField, ApiType } from '#apimachinery';
 import { findFieldByNumber, findFieldType, findWireType } from '#apimachinery';
 import { findWireValue, readWire, type WireField } from '../../../../protobuf/read-wire.ts';
+import { formatRounding, isRounded } from '../rounded-integer.ts';
 import { readScalarMessage } from './read-scalar-message.ts';
 
 /** Decodes a protobuf message to the equivalent JSON object. */
@@ -53,6 +54,8 @@ function readMapEntry(bytes: Uint8Array, field: ApiField): JsonObject {
 }
 
 function readValue(value: bigint | Uint8Array, field: ApiField): unknown {
+  const digits = typeof value === 'bigint' ? String(BigInt.asIntN(64, value)) : '';
+  if (isRounded(digits)) throw new Error(formatRounding(field.name, digits));
   const type = findFieldType(field);
   return type ? readMessage(value as Uint8Array, type) : readScalarMessage(value, field.type);
 }
