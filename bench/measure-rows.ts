@@ -23,6 +23,7 @@ import { benchSaves } from './save-rows.ts';
 import { benchTerminal } from './terminal-rows.ts';
 import { benchWarmGrading } from './warm-rows.ts';
 import { benchWorkers } from './worker-rows.ts';
+import { benchWrites } from './write-rows.ts';
 import { writeSolutions } from './write-solutions.ts';
 
 type Benchmark = () => AsyncIterable<Row> | Promise<Iterable<Row>>;
@@ -48,6 +49,7 @@ const benchmarks: Record<RowGroup, Benchmark> = {
   list: () => benchList(installed.program, folder, catalog),
   terminal: () => benchTerminal(installed.program, folder, exercise, idle),
   cluster: benchCluster,
+  writes: benchWrites,
   connections: benchConnections,
   images: () => benchImages(installed.program, folder),
   flood: benchFlood,

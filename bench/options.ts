@@ -14,6 +14,7 @@ export const rowGroups = {
   list: 'course list vs. an empty Node process',
   terminal: 'the terminal UI: first frame, key latency and idle CPU usage',
   cluster: 'the live cluster: startup, Pod startup and Pod list throughput',
+  writes: "the apiserver's creates, applies and status writes vs. copying the object as JSON",
   connections: 'connections to a Service, alone and 200 at once, vs. a plain Node server',
   images: 'real images: loading vs. podman load, Pod startup, memory and disk',
   flood: 'quiet clients and leases in a flood of lists vs. a first-come queue',
