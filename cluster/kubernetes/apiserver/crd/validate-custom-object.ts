@@ -32,13 +32,14 @@ export function validateCustomObject(
   const schema = version?.schema?.openAPIV3Schema ?? {};
   const scale = version?.subresources?.scale;
   const old = stored && (applyDefaults(stored, schema) as Unstructured);
-  const isStatusWrite = old && version?.subresources?.status && differsOnlyInStatus(object, old);
-  const hadDuplicates = old && findDuplicateEntries(old, schema).length > 0;
+  const duplicates = findDuplicateEntries(selectSchemaFields(object), schema);
+  const hadDuplicates =
+    duplicates.length > 0 && old && findDuplicateEntries(old, schema).length > 0;
   const errors = [
     ...validateObjectMeta(object, dnsSubdomain, !old),
-    ...validateValue(object, isStatusWrite ? selectStatus(schema) : schema, '', old),
+    ...validateSchema(object, old, version),
     ...(scale ? validateScale(object, scale) : []),
-    ...(hadDuplicates ? [] : findDuplicateEntries(object, schema)),
+    ...(hadDuplicates ? [] : duplicates),
   ];
   if (!hasRules(schema)) return errors;
   if (errors.some(({ type }) => blockingErrorTypes.test(type)))
@@ -49,9 +50,25 @@ export function validateCustomObject(
   ];
 }
 
-/** A write to the status subresource isn't rejected for errors elsewhere in the object. */
-function selectStatus({ properties }: Schema): Schema {
-  return { properties: { status: properties?.status ?? {} } };
+function validateSchema(
+  object: Unstructured,
+  old: Unstructured | undefined,
+  version: CrdVersion | undefined,
+): FieldError[] {
+  const schema = version?.schema?.openAPIV3Schema ?? {};
+  const fields = selectSchemaFields(object);
+  const errors = validateValue(fields, schema);
+  // Most updates are valid, and don't need the costly comparison with the stored object.
+  if (!old || errors.length === 0) return errors;
+  // A write to the status subresource isn't rejected for errors elsewhere in the object.
+  const isStatusWrite = version?.subresources?.status && differsOnlyInStatus(object, old);
+  const statusSchema: Schema = { properties: { status: schema.properties?.status ?? {} } };
+  return validateValue(fields, isStatusWrite ? statusSchema : schema, '', old);
+}
+
+/** A schema can only restrict the name in `metadata`, whose `managedFields` may be large. */
+function selectSchemaFields({ metadata, ...fields }: Unstructured): object {
+  return { ...fields, metadata: { name: metadata?.name, generateName: metadata?.generateName } };
 }
 
 function differsOnlyInStatus(object: Unstructured, old: Unstructured): boolean {
