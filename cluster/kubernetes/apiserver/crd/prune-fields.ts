@@ -12,6 +12,7 @@ export function pruneFields(
   onPruned: (path: string) => void,
   path = '',
 ): unknown {
+  if (typeof value !== 'object' || keepsEverything(schema)) return value;
   if (Array.isArray(value)) {
     // Preserving unknown fields also applies to a list's items.
     const itemSchema =
@@ -21,13 +22,24 @@ export function pruneFields(
     );
   }
   if (!isObject(value)) return value;
-  const kept = Object.entries(value).flatMap(([name, child]) => {
+  const kept: [string, unknown][] = [];
+  for (const name of Object.keys(value)) {
     const fieldPath = path ? `${path}.${name}` : name;
     const fieldSchema = findFieldSchema(schema, name);
-    if (!fieldSchema) onPruned(fieldPath);
-    return fieldSchema ? [[name, pruneFields(child, fieldSchema, onPruned, fieldPath)]] : [];
-  });
+    if (fieldSchema) kept.push([name, pruneFields(value[name], fieldSchema, onPruned, fieldPath)]);
+    else onPruned(fieldPath);
+  }
   return Object.fromEntries(kept);
+}
+
+/** Such a value isn't copied, which matters for `metadata` with its large `managedFields`. */
+function keepsEverything(schema: Schema): boolean {
+  const describesChildren =
+    schema.properties ||
+    schema.additionalProperties ||
+    schema.items ||
+    schema['x-kubernetes-embedded-resource'];
+  return !describesChildren && schema['x-kubernetes-preserve-unknown-fields'] === true;
 }
 
 /** The fields that every object has, regardless of its schema. */

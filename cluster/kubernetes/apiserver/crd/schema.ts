@@ -60,7 +60,8 @@ export function findFieldSchema(schema: Schema, name: string): Schema | undefine
 }
 
 /** Returns the schema of a list's items. If the list preserves unknown fields, so do its items. */
-export function findItemSchema({ items = {}, ...list }: Schema): Schema {
+export function findItemSchema(list: Schema): Schema {
+  const { items = {} } = list;
   return list['x-kubernetes-preserve-unknown-fields'] ? { ...anySchema, ...items } : items;
 }
 

@@ -79,6 +79,7 @@ function jsonTypeOf(value: unknown): string {
 
 /** Validates `allOf`, `anyOf`, `oneOf` and `not`. Upstream reports these errors without a field. */
 function validateCombinators(value: unknown, schema: Schema, path: string): FieldError[] {
+  if (!(schema.allOf || schema.anyOf || schema.oneOf || schema.not)) return [];
   const { allOf = [], anyOf = [], oneOf = [], not } = schema;
   const matches = (each: Schema) => validateValue(value, each, path).length === 0;
   const count = oneOf.filter(matches).length;
