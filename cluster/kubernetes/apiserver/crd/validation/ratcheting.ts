@@ -1,4 +1,5 @@
 import { isObject } from 'course/kit';
+import { isSameJson } from '../../../objects/apply/fields/compare-values.ts';
 import type { Schema } from '../schema.ts';
 import { getEntryKey } from './list-types.ts';
 
@@ -47,12 +48,4 @@ function findDeclaredSchema(schema: Schema, name: string): Schema | undefined {
   const { properties = {}, additionalProperties: additional } = schema;
   if (Object.hasOwn(properties, name)) return properties[name];
   return typeof additional === 'object' ? additional : undefined;
-}
-
-/** Unlike the kit's `deepEqual`, this distinguishes an empty value from a missing one. */
-function isSameJson(a: unknown, b: unknown): boolean {
-  if (Array.isArray(a) && Array.isArray(b))
-    return a.length === b.length && a.every((each, i) => isSameJson(each, b[i]));
-  if (!isObject(a) || !isObject(b)) return a === b;
-  return Object.keys({ ...a, ...b }).every((name) => isSameJson(a[name], b[name]));
 }
