@@ -35,8 +35,8 @@ export function checkCreatePreconditions(call: ApiCall, { metadata = {} }: Unstr
 }
 
 /**
- * Throws ApiError 409 if an update is meant for another object or another version of it, and 422 if
- * it lacks a required resourceVersion. A patch that changes the uid fails validation instead.
+ * Throws ApiError 409 if an update is meant for another object, and 422 if it lacks a required
+ * resourceVersion. A patch that changes the uid fails validation instead.
  */
 export function checkUpdatePreconditions(
   call: ApiCall,
@@ -52,12 +52,30 @@ export function checkUpdatePreconditions(
     if (isScale && !resource.definition)
       throw conflict(scale, info.name, describeUids(uid, stored.metadata.uid));
   }
-  if (resourceVersion && resourceVersion !== stored.metadata.resourceVersion)
-    throw conflict(resource, info.name);
   if (resourceVersion || isScale || !hasRestBehavior(resource, 'needsVersion')) return;
   throw invalid({ group: resource.group, kind: resource.resource }, info.name, [
     invalidValue('metadata.resourceVersion', 0, 'must be specified for an update'),
   ]);
+}
+
+/**
+ * Returns the result of `prepare` with the resourceVersion that was sent. Rejecting a stale one is the
+ * job of the learner's registry, which goals and scenes show at work. That conflict also takes
+ * precedence over any ApiError from `prepare`.
+ */
+export function keepVersionPrecondition(
+  { resource, info }: ApiCall,
+  { metadata: { resourceVersion } = {} }: Unstructured,
+  stored: Stored,
+  prepare: () => Unstructured,
+): Unstructured {
+  if (!resourceVersion || resourceVersion === stored.metadata.resourceVersion) return prepare();
+  try {
+    const prepared = prepare();
+    return { ...prepared, metadata: { ...prepared.metadata, resourceVersion } };
+  } catch (error) {
+    throw error instanceof ApiError ? conflict(resource, info.name) : error;
+  }
 }
 
 /** Throws ApiError 409 if a deletion is meant for another object or another version of it. */

@@ -17,7 +17,11 @@ import type { ApiCall } from '../api-call.ts';
 import type { WebResponse } from '../web-request.ts';
 import { createFieldManager } from './field-manager.ts';
 import { respondWithObject } from './format-response.ts';
-import { checkCreatePreconditions, checkUpdatePreconditions } from './preconditions.ts';
+import {
+  checkCreatePreconditions,
+  checkUpdatePreconditions,
+  keepVersionPrecondition,
+} from './preconditions.ts';
 import { finishUpdate, prepareUpdate } from './prepare-update.ts';
 import { warnAboutUnqualifiedFinalizers } from './request-metadata.ts';
 import { getUnsupportedWarnings } from './unsupported-warnings.ts';
@@ -69,8 +73,11 @@ export function performWrite(call: ApiCall, { stored, build }: Write): WebRespon
   }
   const whole = view.close(object, stored);
   checkUpdatePreconditions(call, object, stored);
-  validate?.();
-  const updated = update(call, restoreEmptyFields(whole, stored), stored);
+  const prepared = keepVersionPrecondition(call, object, stored, () => {
+    validate?.();
+    return prepareUpdate(call, restoreEmptyFields(whole, stored), stored);
+  });
+  const updated = update(call, prepared, stored);
   call.warn(getUnsupportedWarnings(call, sent, stored));
   return respondWithObject(call, view.show(updated));
 }
@@ -123,11 +130,10 @@ function explainTerminating({ registry, info }: ApiCall, name = '', error: unkno
 
 function update(
   call: ApiCall,
-  sent: Unstructured,
+  object: Unstructured,
   stored: Stored<Unstructured>,
 ): Stored<Unstructured> {
   const { apiserver, user, resource, info, writeOptions } = call;
-  const object = prepareUpdate(call, sent, stored);
   const { metadata } = keepServerFields(object, stored);
   const isRemoved = isReleased({ metadata }) && !hasNamespaceFinalizers(resource, object);
   // Only the registry's `update` has to remove an object that loses its last finalizer.
