@@ -1,6 +1,7 @@
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import type { Socket } from 'node:net';
+import { killTree } from '../runtime/shim/send-signal.ts';
 
 /**
  * Kills the whole process group when file descriptor 3 closes. The OS closes it even if this process
@@ -47,11 +48,18 @@ export class TiedProcess {
     });
   }
 
+  /** The root of its process tree, or undefined if it couldn't be started. */
+  get pid(): number | undefined {
+    return this.#child.pid;
+  }
+
   get hasEnded(): boolean {
     return this.#hasEnded;
   }
 
   async stop(): Promise<void> {
+    // A descendant may have a process group of its own.
+    if (this.pid && !this.#hasEnded) killTree(this.pid);
     this.#child.stdio[3]?.destroy();
     await this.ended;
   }

@@ -1,6 +1,8 @@
+import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { TiedProcess } from '../../real-apiserver/tied-process.ts';
+import { killByToken, tokenVariable } from '../../runtime/shim/send-signal.ts';
 
 export interface ControllerOptions {
   /** The learner's project. */
@@ -23,8 +25,10 @@ export function startController(options: ControllerOptions): TiedProcess {
   const path = join(tempDir, `kubeconfig-${++starts}`);
   writeFileSync(path, kubeconfig, { mode: 0o600 });
   const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('KUBERNETES_'));
+  const token = randomUUID();
   const env = {
     ...Object.fromEntries(inherited),
+    [tokenVariable]: token,
     KUBECONFIG: path,
     // kubectl would keep a cache for each port in the learner's home directory.
     KUBECACHEDIR: join(tempDir, 'cache'),
@@ -33,5 +37,8 @@ export function startController(options: ControllerOptions): TiedProcess {
     // Otherwise Python's output would still be in its buffer when it's killed.
     PYTHONUNBUFFERED: '1',
   };
-  return new TiedProcess('./run', [], onOutput, { cwd: dir, env });
+  const controller = new TiedProcess('./run', [], onOutput, { cwd: dir, env });
+  // A daemon has left both the process group and the tree, but it still has the token.
+  void controller.ended.then(() => killByToken(token));
+  return controller;
 }

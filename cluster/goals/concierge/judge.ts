@@ -4,15 +4,19 @@ import type { Stored } from 'course/kit';
 import { t } from '../../../text/messages.ts';
 import type { Connection } from '../../join/read-kubeconfig.ts';
 import type { TiedProcess } from '../../real-apiserver/tied-process.ts';
+import { FairClock } from './clock.ts';
 import { startController } from './controller-process.ts';
 import { type Call, FaultProxy, type Outcome } from './proxy.ts';
 import { type Look, Shop } from './shop.ts';
+import { Startup } from './startup.ts';
 import { Timeline } from './timeline.ts';
 
 /** folder/README.md states each of these. */
 const limits = {
   startSeconds: 60,
   stuckSeconds: 10,
+  /** A controller with many busy threads would otherwise slow down the judge, and so its clock. */
+  cpuSeconds: 60,
   changes: 40,
   exits: 5,
   openRequests: 200,
@@ -53,10 +57,11 @@ export class Judge {
   /** Everything that the controller has done so far. */
   readonly counts = { requests: 0, changes: 0, starts: 0 };
   #process: TiedProcess | undefined;
-  /** When the controller was started, until it sends a request. */
-  #startedAt: number | undefined;
+  readonly #clock = new FairClock();
+  /** Set from the controller's start until it's up. */
+  #startup: Startup | undefined;
   /** What has happened since it last changed something, or the course did. */
-  #idle = { since: 0, requests: 0, exits: 0 };
+  #idle = { since: 0, cpuMs: 0, requests: 0, exits: 0 };
   #lookedAt = 0;
   #failure: Error | undefined;
 
@@ -69,6 +74,7 @@ export class Judge {
     this.proxy = new FaultProxy(upstream, {
       onRequest: (openRequests) => this.#countRequest(openRequests),
       onRead: (call, outcome) => {
+        if (this.#startup?.addRead(call)) this.#endStartup();
         const isRoutine = outcome.code < 400 || (call.verb === 'GET' && outcome.code === 404);
         if (!isRoutine || call.verb === 'WATCH') this.#record(call, outcome);
       },
@@ -86,7 +92,8 @@ export class Judge {
     const onOutput = (text: string) => this.timeline.addOutput(text);
     const started = startController({ ...this.dirs, kubeconfig, onOutput });
     this.#process = started;
-    this.#startedAt = performance.now();
+    this.#clock.track(started.pid);
+    this.#startup = new Startup(this.#clock.now());
     this.counts.starts++;
     void started.ended.then((code) => this.#process === started && this.#restart(code));
   }
@@ -95,6 +102,7 @@ export class Judge {
   async stop(): Promise<void> {
     const stopped = this.#process;
     this.#process = undefined;
+    this.#clock.track(undefined);
     this.proxy.revokeToken();
     await stopped?.stop();
   }
@@ -128,7 +136,6 @@ export class Judge {
     await this.waitUntil(() => {
       const unfinished = this.shop.findUnfinished();
       if (!unfinished || isOver()) return true;
-      const idleMs = performance.now() - this.#idle.since;
       if (this.counts.changes > maxChanges)
         this.fail(
           t('{unfinished} Your controller made {changes} changes without finishing.', {
@@ -136,14 +143,7 @@ export class Judge {
             changes: limits.changes,
           }),
         );
-      else if (this.#startedAt === undefined && idleMs > limits.stuckSeconds * 1000)
-        this.fail(
-          t('{unfinished} Your controller changed nothing for {seconds} seconds.', {
-            unfinished,
-            seconds: limits.stuckSeconds,
-          }),
-          'stuck',
-        );
+      else if (!this.#startup) this.#checkIdle(unfinished);
       return false;
     });
   }
@@ -158,25 +158,56 @@ export class Judge {
 
   /** Rejects as soon as the trial has failed. */
   async waitUntil(isDone: () => boolean, maxMs = Infinity): Promise<void> {
-    for (const endsAt = performance.now() + maxMs; ; await setTimeout(pollMs)) {
+    for (const endsAt = this.#clock.now() + maxMs; ; await setTimeout(pollMs)) {
       await this.proxy.inTurn(() => this.#checkProcess());
       this.signal.throwIfAborted();
       if (this.#failure) throw this.#failure;
-      if (isDone() || performance.now() >= endsAt) return;
+      if (isDone() || this.#clock.now() >= endsAt) return;
     }
   }
 
-  async #checkProcess(): Promise<void> {
-    const now = performance.now();
+  #checkIdle(unfinished: string): void {
+    if (this.#clock.now() - this.#idle.since > limits.stuckSeconds * 1000)
+      this.fail(
+        t('{unfinished} Your controller changed nothing for {seconds} seconds.', {
+          unfinished,
+          seconds: limits.stuckSeconds,
+        }),
+        'stuck',
+      );
+    else if (this.#clock.cpuMs - this.#idle.cpuMs > limits.cpuSeconds * 1000)
+      this.fail(
+        t('Your controller used {seconds} seconds of CPU time without changing anything.', {
+          seconds: limits.cpuSeconds,
+        }),
+        'process',
+      );
+  }
+
+  #checkStartup(): void {
     const seconds = limits.startSeconds;
-    if (this.isRunning && now - (this.#startedAt ?? now) > seconds * 1000)
+    if (!this.isRunning || !this.#startup) return;
+    if (this.#clock.now() - this.#startup.at <= seconds * 1000) return;
+    if (this.#startup.hasSentRequest) this.#endStartup();
+    else
       this.fail(
         t('Your controller sent no request within {seconds} seconds. Does it use `KUBECONFIG`?', {
           seconds,
         }),
         'process',
       );
-    if (now - this.#lookedAt < lookIntervalMs) return;
+  }
+
+  /** The time that it takes to start doesn't count as being stuck. */
+  #endStartup(): void {
+    if (!this.#startup) return;
+    this.#startup = undefined;
+    this.#idle = { ...this.#idle, since: this.#clock.now(), cpuMs: this.#clock.cpuMs };
+  }
+
+  async #checkProcess(): Promise<void> {
+    this.#checkStartup();
+    if (performance.now() - this.#lookedAt < lookIntervalMs) return;
     if ((await this.#look()).hasKeyChanged)
       this.#failure = new TrialFailure(
         t('Another program changed the Key. If you started your controller yourself, stop it.'),
@@ -192,6 +223,7 @@ export class Judge {
   }
 
   async #beforeWrite(call: Call): Promise<boolean> {
+    this.#endStartup();
     if (!this.#isAboutTrial(call) || (await this.faults.before?.(call)) !== false) return true;
     this.#record(call, { code: 500 });
     this.inject(t('The course rejected that write.'));
@@ -220,9 +252,7 @@ export class Judge {
 
   #countRequest(openRequests: number): void {
     this.counts.requests++;
-    // The time that it takes to start doesn't count as being stuck.
-    if (this.#startedAt !== undefined) this.#idle.since = performance.now();
-    this.#startedAt = undefined;
+    if (this.#startup) this.#startup.hasSentRequest = true;
     if (openRequests > limits.openRequests)
       this.fail(
         t('Your controller has over {count} requests open at once.', {
@@ -244,7 +274,7 @@ export class Judge {
     void this.stop();
     if (this.#failure) return;
     this.timeline.add(t('Your controller exited with code {code}.', { code: code ?? '?' }));
-    if (this.#startedAt !== undefined)
+    if (this.#startup?.hasSentRequest === false)
       this.fail(t('Your controller exited before it sent a request.'), 'process');
     else if (++this.#idle.exits >= limits.exits)
       this.fail(t('Your controller keeps exiting without changing anything.'), 'process');
@@ -256,6 +286,6 @@ export class Judge {
   }
 
   #markProgress(): void {
-    this.#idle = { since: performance.now(), requests: 0, exits: 0 };
+    this.#idle = { since: this.#clock.now(), cpuMs: this.#clock.cpuMs, requests: 0, exits: 0 };
   }
 }
