@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { t } from '../../../text/messages.ts';
 import type { StageRules } from '../engine/goal.ts';
@@ -24,8 +24,12 @@ interface ConciergeState {
 
 const lastStage = 2;
 
-/** A shell loop on a busy computer needs about four minutes for the second stage alone. */
-export const trialMinutes = 20;
+/** Only a last resort, because the judge has its own clock, which a busy computer slows down. */
+export const trialMinutes = 60;
+
+export function hasProject(workspace: string): boolean {
+  return existsSync(getProjectDir(workspace));
+}
 
 export const prepare: StageRules['prepare'] = async (cluster) => {
   createProject(getProjectDir(cluster.connection.workspace!));

@@ -25,6 +25,8 @@ export interface Goal extends GoalStage {
   readonly laterStages?: readonly GoalStage[] | undefined;
   /** The name of both its directory and its namespace, such as `bakery`. */
   readonly name: string;
+  /** The namespace that the learner works in, if that isn't the goal's own. */
+  readonly namespace?: string | undefined;
   readonly title: string;
   /** Whether the learner fixes something broken, builds something new or handles an outage. */
   readonly kind: 'repair' | 'build' | 'outage';
@@ -119,6 +121,11 @@ export interface GoalRules extends StageRules {
    * restarted.
    */
   readonly mistake?: Mistake;
+  /**
+   * For a goal that's solved with files alone, returns whether the workspace has them. `--check` then
+   * needs nothing else from the learner, so it sets the goal up and runs every remaining stage.
+   */
+  readonly hasProject?: (workspace: string) => boolean;
   /** How long a trial may take. Defaults to three. */
   readonly trialMinutes?: number;
   /** Set if a back-off is the puzzle, so that the check mustn't explain how to skip it. */

@@ -30,6 +30,7 @@ const GoalMetadataSchema = v.strictObject({
   ckad: domainSchema('ckad'),
   needs: v.optional(v.array(v.picklist(goalNeeds))),
   throwaway: v.optional(v.boolean()),
+  namespace: v.optional(v.string()),
   source: v.optional(v.pipe(v.string(), v.url())),
 });
 

@@ -159,8 +159,8 @@ function formatGoalRow(
   const domainColumn =
     domain === undefined ? (goal.cka ?? goal.ckad ?? '').padEnd(maxLength(domainNames) + 1) : '';
   const record = player.inProgress?.find((each) => each.goal === goal.name);
-  const idleMark = isReached(goal, player.progress) ? line('✓', 'pass') : line('·');
-  const mark = record ? line('▸', 'warning') : idleMark;
+  const openMark = record ? line('▸', 'warning') : line('·');
+  const mark = isReached(goal, player.progress) ? line('✓', 'pass') : openMark;
   const row = [...mark, ...line(` ${name} `), ...line(domainColumn, 'muted'), ...line(goal.title)];
   const tools = formatNeeds(getUnmetNeeds(goal, player));
   const notes = [

@@ -30,6 +30,7 @@ import {
   findWorkspaceRoot,
   removeFinishedThrowaway,
 } from '../current-cluster.ts';
+import { checkProject } from './check-project.ts';
 import { connectOwnCluster } from './connect-goal.ts';
 import { reopenDebrief } from './debrief-file.ts';
 import { findGoal } from './find-goal.ts';
@@ -86,6 +87,10 @@ export async function goal(name: string | undefined, options: GoalOptions): Prom
   if (options.hint) return showHint(live);
   if (options.check && !selected.throwaway) await removeFinishedThrowaway(options);
   await withGoalErrors(migrateOwnClusterGoal(live));
+  if (options.check && live.rules.hasProject?.(workspace.dir)) {
+    const code = await checkProject(live, options);
+    return code === exitCode.success ? finishGoal(live, goals, workspace) : code;
+  }
   if (!options.check && !(await enter(live, options))) return exitCode.notPassed;
   if (!options.check && options.wait === false) return exitCode.success;
   const isReached = await (options.check ? checkGoal(live, options) : trackGoal(live));

@@ -42,6 +42,13 @@ import {
 
 /** Gets into the goal, and prints the current stage's task once that stage is set up. */
 export async function showTask(live: LiveGoal, entry: Entry, isWatching: boolean): Promise<void> {
+  await setUpStage(live, entry);
+  const cd = formatCd(live.host.workspace);
+  print(formatGoalTask(getRunningGoal(live), isWatching, cd, live.read()?.index));
+}
+
+/** Gets into the goal, and resolves once the current stage is set up. */
+export async function setUpStage(live: LiveGoal, entry: Entry): Promise<void> {
   const onProgress = (text: string) => print(renderMarkdown(text));
   await withInterrupt(async (signal) => {
     await enterGoal(live, entry, { signal, onProgress }).catch((error: Error) => {
@@ -55,8 +62,6 @@ export async function showTask(live: LiveGoal, entry: Entry, isWatching: boolean
     // Starting a cluster can't be aborted, but it stops again when this process exits.
     signal.throwIfAborted();
   });
-  const cd = formatCd(live.host.workspace);
-  print(formatGoalTask(getRunningGoal(live), isWatching, cd, live.read()?.index));
 }
 
 function isDue(record: GoalRecord | undefined): boolean {
@@ -115,11 +120,7 @@ export async function checkGoal(live: LiveGoal, options: ClusterOptions): Promis
   const printer = createStatusPrinter(live);
   const previous = live.read();
   const status = hasStages(live.goal)
-    ? await withInterrupt(async (signal) => {
-        const latest = await checkOnRequest(live, printer.printStatus, waitForAbort(signal));
-        if (latest.state !== 'over') signal.throwIfAborted();
-        return latest;
-      })
+    ? await testStage(live, printer.printStatus)
     : await checkOnRequest(live, printer.printStatus);
   if (status.state === 'over') return true;
   if (hasStages(live.goal) && !isBetweenStages(status))
@@ -128,6 +129,18 @@ export async function checkGoal(live: LiveGoal, options: ClusterOptions): Promis
   print(formatStartOver(getRunningGoal(live), status.index));
   await printNotes(status);
   return false;
+}
+
+/** Checks the current stage, and runs its test. Rejects if the learner interrupts it. */
+export function testStage(
+  live: LiveGoal,
+  onProgress: (status: GoalStatus) => void,
+): Promise<GoalStatus> {
+  return withInterrupt(async (signal) => {
+    const status = await checkOnRequest(live, onProgress, waitForAbort(signal));
+    if (status.state !== 'over') signal.throwIfAborted();
+    return status;
+  });
 }
 
 export function printNextHint(
@@ -170,7 +183,7 @@ export function createNotePrinter(live: LiveGoal): (status?: GoalStatus) => Prom
 }
 
 /** A status and the next task can both say that a stage is complete, but only the first should. */
-function createStatusPrinter({ goal }: LiveGoal) {
+export function createStatusPrinter({ goal }: LiveGoal) {
   let isAnnounced = false;
   let before = '';
   return {

@@ -28,7 +28,9 @@ export function formatGoalTask(goal: Goal, isWatching: boolean, cd: string, stag
   return `${renderMarkdown(task)}\n${renderMarkdown(describeWhereToWork(goal))}${shell}${closing}`;
 }
 
-function describeWhereToWork({ name, objects, throwaway }: Goal): string {
+function describeWhereToWork(goal: Goal): string {
+  const { objects, throwaway } = goal;
+  const name = goal.namespace ?? goal.name;
   if (!throwaway)
     return objects
       ? t('Work in a second terminal, and add `-n {name}` to your commands:', { name })

@@ -21,7 +21,7 @@ export async function runGoalShell(
   const cluster = await requireCluster({ workspace }, root);
   const variables = {
     ...(await getShellVariables(cluster)),
-    KUBECONFIG: overlayNamespace(cluster.kubeconfig, goal.name),
+    KUBECONFIG: overlayNamespace(cluster.kubeconfig, goal.namespace ?? goal.name),
   };
   // Only these three shells can print a notice while they wait for a command.
   const keepsShell = /(^|\/)(bash|zsh|fish)$/.test(getUserShell()) || !isInstalled('bash');

@@ -102,7 +102,7 @@ export const goalKeys: readonly KeyBinding<GoalState, GoalKeyContext>[] = [
     disabledReason: ifNotSetUp,
     press: (state) => {
       const { goal } = state;
-      const screen = { ...initialClusterState, goal, namespace: goal.name };
+      const screen = { ...initialClusterState, goal, namespace: goal.namespace ?? goal.name };
       return { state, navigation: { to: 'screen', screen } };
     },
   },

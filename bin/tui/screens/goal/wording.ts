@@ -29,8 +29,10 @@ export const messages = {
   onOwnCluster: msg("This goal runs on your own cluster, which isn't rolled back. R starts over."),
   seeOffer: msg('Is it your fix or your code? See the end of this page.'),
   noReferencesToTry: msg('C is for a stage that keeps failing while it runs your files.'),
-  shellHelp: ({ name }: Goal) =>
-    t('Namespace: `{name}`. Run `exit`, then `h` for a hint or `R` to start over.', { name }),
+  shellHelp: ({ name, namespace = name }: Goal) =>
+    t('Namespace: `{name}`. Run `exit`, then `h` for a hint or `R` to start over.', {
+      name: namespace,
+    }),
   leaveShell: msg('Run `exit` to return to the goal screen.'),
   hint: (number: number, total: number) =>
     `**${t('Hint {number} of {total}.', { number, total })}**`,

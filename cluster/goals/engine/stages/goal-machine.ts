@@ -1,4 +1,5 @@
 // The life of every goal, as a pure function. `GoalController` carries out what it decides.
+import { CannotTestError } from '../trials/cannot-test.ts';
 
 /**
  * What's left of a goal when the learner quits. Their `own-cluster` keeps running. A throwaway
@@ -21,8 +22,14 @@ export type GoalRecord = {
   readonly index: number;
 } & (
   | { readonly state: WorkState; readonly progress?: string }
-  /** `failure` and `isInterrupted` say how the stage's last trial ended. */
-  | { readonly state: 'open'; readonly failure?: string; readonly isInterrupted?: true }
+  /** The other fields say how the stage's last trial ended. */
+  | {
+      readonly state: 'open';
+      readonly failure?: string;
+      /** The trial couldn't be carried out, so its `failure` says nothing about the solution. */
+      readonly isInconclusive?: true;
+      readonly isInterrupted?: true;
+    }
   /** `failure` says why the next stage couldn't be set up. */
   | { readonly state: 'passed'; readonly failure?: string }
   | { readonly state: 'over' }
@@ -86,7 +93,7 @@ export function step(plan: GoalPlan, record: GoalRecord | undefined, event: Goal
     case 'done':
       return finishWork(plan, record);
     case 'failed':
-      return failWork(record, event.isInterrupted ? undefined : event.error.message);
+      return failWork(record, event.isInterrupted ? undefined : event.error);
   }
 }
 
@@ -117,8 +124,9 @@ function finishWork(plan: GoalPlan, { goal, index, state }: GoalRecord): Transit
   return { effects: ['stop-trigger', ...effects], ...next };
 }
 
-/** Work that was interrupted has no `failure`. */
-function failWork({ goal, index, state }: GoalRecord, failure: string | undefined): Transition {
+/** Work that was interrupted has no `error`. */
+function failWork({ goal, index, state }: GoalRecord, error: Error | undefined): Transition {
+  const failure = error?.message;
   if (state === 'starting') return { effects: ['discard', 'throw'] };
   if (state === 'restoring') return { effects: ['throw'] };
   if (state === 'preparing')
@@ -127,9 +135,12 @@ function failWork({ goal, index, state }: GoalRecord, failure: string | undefine
       record: { goal, index, state: 'passed', ...(failure && { failure }) },
     };
   if (state !== 'trial') return {};
+  const ending = failure
+    ? { failure, ...(error instanceof CannotTestError && { isInconclusive: true as const }) }
+    : { isInterrupted: true as const };
   return {
     effects: ['require-cluster', 'stop-trigger'],
-    record: { goal, index, state: 'open', ...(failure ? { failure } : { isInterrupted: true }) },
+    record: { goal, index, state: 'open', ...ending },
   };
 }
 

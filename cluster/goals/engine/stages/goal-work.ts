@@ -6,7 +6,7 @@ import type { GoalCluster } from '../goal-cluster.ts';
 import { createGoalObjects, createStageObjects, findNameConflict } from '../goal-objects.ts';
 import { collectEvidence } from '../outage/evidence.ts';
 import { explainFailedSetup, requireOwnParts, trackOwnParts } from '../outage/learner-code.ts';
-import { describeCannotTest } from '../trials/cannot-test.ts';
+import { CannotTestError } from '../trials/cannot-test.ts';
 import { makeAbortable } from './abortable.ts';
 import type { GoalHost } from './goal-host.ts';
 import type { WorkState } from './goal-machine.ts';
@@ -46,9 +46,11 @@ export const goalWork: Record<WorkState, (context: WorkContext) => Promise<void>
 
   trial: ({ rules, index, cluster, report }) =>
     runWithTimeout(cluster, rules.trialMinutes ?? timeoutMinutes, (bounded) =>
-      getStageRules(rules, index).trial!(bounded, report)
-        .catch(describeCannotTest)
-        .catch(({ message }: Error) => t('The cluster returned an error: {message}', { message })),
+      getStageRules(rules, index).trial!(bounded, report).catch((cause: Error) => {
+        if (cause instanceof CannotTestError) throw cause;
+        const message = t('The cluster returned an error: {message}', { message: cause.message });
+        throw new CannotTestError(message, { cause });
+      }),
     ),
 
   preparing: ({ goal, rules, index, cluster, report }) =>
@@ -81,11 +83,11 @@ async function runWithTimeout(
   run: (cluster: GoalCluster) => Promise<string | undefined>,
 ): Promise<void> {
   const timeout = AbortSignal.timeout(minutes * 60_000);
-  const failure = await run(makeAbortable(cluster, timeout)).catch(({ message }: Error) => message);
+  const failure = await run(makeAbortable(cluster, timeout)).catch((error: Error) => error);
   // The goal's code may have caught the timeout's error, so its own result doesn't count.
   if (timeout.aborted)
-    throw new Error(t("It didn't finish within {minutes} minutes.", { minutes }));
-  if (failure !== undefined) throw new Error(failure);
+    throw new CannotTestError(t("It didn't finish within {minutes} minutes.", { minutes }));
+  if (failure !== undefined) throw typeof failure === 'string' ? new Error(failure) : failure;
 }
 
 /** Returns what the stage still needs. */
