@@ -28,13 +28,13 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Returns a project whose model solution runs this code once, when it first has work to do. */
+/** Returns a project whose controller runs this code once, after a write has ended its startup. */
 function writeDelayedController(code: string): string {
   const start = 'async function reconcile(key: Key): Promise<void> {';
   const delayed = `import { spawnSync } from 'node:child_process';
     import { writeFileSync } from 'node:fs';
     let isFirst = true;
-    ${start} if (isFirst) { isFirst = false; ${code} }`;
+    ${start} if (isFirst && key.metadata.finalizers) { isFirst = false; ${code} }`;
   return writeController(createTempDir('course-clock-'), [[start, delayed]]);
 }
 
