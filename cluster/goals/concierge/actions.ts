@@ -1,32 +1,44 @@
-// What the trials do to the cluster and to the controller.
+// What the trials do to the cluster and to the controller. The caller of a `write…` function must
+// have the proxy's turn.
 import { t } from '../../../text/messages.ts';
 import type { Judge } from './judge.ts';
 import { shop, type TrackedKey } from './rules.ts';
 import { getSecretPath, keysPath } from './shop.ts';
 
+export function writeKey(judge: Judge, key: TrackedKey): Promise<void> {
+  const { name, holder } = key;
+  const text = t('The course creates the Key {name} for {holder}.', { name, holder });
+  const type = { apiVersion: 'concierge.example/v1', kind: 'Key' };
+  key.codes.clear();
+  return judge.write(text, 'POST', keysPath, { ...type, metadata: { name }, spec: { holder } });
+}
+
+export function writeHolder(judge: Judge, key: TrackedKey, holder: string): Promise<void> {
+  const text = t('The course moves {name} to {holder}.', { name: key.name, holder });
+  key.holder = holder;
+  return judge.write(text, 'PATCH', `${keysPath}/${key.name}`, { spec: { holder } });
+}
+
+export function writeDeletion(judge: Judge, { name }: TrackedKey): Promise<void> {
+  const text = t('The course deletes the Key {name}.', { name });
+  return judge.write(text, 'DELETE', `${keysPath}/${name}`);
+}
+
 /** Creates a Key for ada. With `key`, it reuses that one's name. */
 export function createKey(judge: Judge, key?: TrackedKey): Promise<TrackedKey> {
   return judge.proxy.inTurn(async () => {
     const tracked = key ?? judge.shop.track('ada');
-    const { name, holder } = tracked;
-    const text = t('The course creates the Key {name} for {holder}.', { name, holder });
-    const type = { apiVersion: 'concierge.example/v1', kind: 'Key' };
-    await judge.write(text, 'POST', keysPath, { ...type, metadata: { name }, spec: { holder } });
+    await writeKey(judge, tracked);
     return tracked;
   });
 }
 
 export function moveKey(judge: Judge, key: TrackedKey, holder: string): Promise<void> {
-  const text = t('The course moves {name} to {holder}.', { name: key.name, holder });
-  return judge.proxy.inTurn(() => {
-    key.holder = holder;
-    return judge.write(text, 'PATCH', `${keysPath}/${key.name}`, { spec: { holder } });
-  });
+  return judge.proxy.inTurn(() => writeHolder(judge, key, holder));
 }
 
-export function deleteKey(judge: Judge, { name }: TrackedKey): Promise<void> {
-  const text = t('The course deletes the Key {name}.', { name });
-  return judge.proxy.inTurn(() => judge.write(text, 'DELETE', `${keysPath}/${name}`));
+export function deleteKey(judge: Judge, key: TrackedKey): Promise<void> {
+  return judge.proxy.inTurn(() => writeDeletion(judge, key));
 }
 
 export function annotateKey(judge: Judge, { name }: TrackedKey): Promise<void> {
@@ -97,5 +109,6 @@ export async function finishKeys(judge: Judge): Promise<void> {
     judge.shop.forget();
     judge.timeline.clear();
     judge.hasInjected = false;
+    judge.play = undefined;
   });
 }

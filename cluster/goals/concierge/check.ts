@@ -4,6 +4,7 @@ import { t } from '../../../text/messages.ts';
 import type { StageRules } from '../engine/goal.ts';
 import { createStageObjects } from '../engine/goal-objects.ts';
 import { readGoalState, saveGoalState } from '../engine/goal-state.ts';
+import type { Play } from './judge.ts';
 import {
   createProject,
   finishProject,
@@ -13,10 +14,13 @@ import {
 } from './project.ts';
 import { runTrials, type TrialResult } from './run-trials.ts';
 import { keysPath } from './shop.ts';
-import { type Trial, trials } from './trials.ts';
+import type { Trial } from './trial.ts';
+import { trials } from './trials.ts';
 
 interface ConciergeState {
   readonly lastFailed?: string | undefined;
+  /** Where it failed, if that trial is a sweep. */
+  readonly lastPlay?: Play | undefined;
   /** The trials that passed, and the state of the project when they did. */
   readonly results: readonly TrialResult[];
   readonly fingerprint?: string;
@@ -74,10 +78,16 @@ function createTrial(stage: number): NonNullable<StageRules['trial']> {
       dir,
       signal: signal!,
       onProgress,
+      firstPlay: state.lastPlay,
     });
     const all = [...earlier, ...results];
     const lastFailed = failure?.id;
-    await saveGoalState<ConciergeState>(cluster, { lastFailed, results: all, fingerprint });
+    await saveGoalState<ConciergeState>(cluster, {
+      lastFailed,
+      lastPlay: failure?.play,
+      results: all,
+      fingerprint,
+    });
     if (!failure && stage === lastStage) finishProject(dir, all);
     return failure?.text;
   };

@@ -7,6 +7,7 @@ import type { TiedProcess } from '../../real-apiserver/tied-process.ts';
 import { FairClock } from './clock.ts';
 import { startController } from './controller-process.ts';
 import { type Call, FaultProxy, type Outcome } from './proxy.ts';
+import type { Rule } from './rules.ts';
 import { type Look, Shop } from './shop.ts';
 import { Startup } from './startup.ts';
 import { Timeline } from './timeline.ts';
@@ -33,27 +34,37 @@ const maxRests = 4;
 export class TrialFailure extends Error {
   constructor(
     message: string,
-    readonly kind: 'violation' | 'stuck' | 'process',
+    readonly kind: Rule | 'violation' | 'stuck' | 'process',
   ) {
     super(message);
   }
 }
 
-/** What a trial does to the controller's writes to Keys and Secrets. */
-export interface WriteFaults {
-  /** Resolves to false to reject the write. */
+/** What a trial does to the controller's requests about Keys and Secrets. Both have the turn. */
+export interface Faults {
+  /** Resolves to false to reject the request. */
   before?(call: Call): boolean | Promise<boolean>;
-  /** Only called for a write that changed something. Returns false to lose its response. */
-  after?(): boolean;
+  /** Only called for a write that changed something. Resolves to false to lose its response. */
+  after?(): boolean | Promise<boolean>;
+}
+
+/** Where a sweep injected its fault. It's stored, so that the next test can begin there. */
+export interface Play {
+  readonly step: 'create' | 'move' | 'delete';
+  readonly point: string;
 }
 
 export class Judge {
   readonly proxy: FaultProxy;
   readonly shop: Shop;
   readonly timeline = new Timeline();
-  faults: WriteFaults = {};
+  faults: Faults = {};
   /** Whether the current trial has done what it's about. */
   hasInjected = false;
+  /** Where a sweep has injected its fault into the current play. */
+  play: Play | undefined;
+  /** Called after each play of a sweep. */
+  onPlayed = (): void => {};
   /** Everything that the controller has done so far. */
   readonly counts = { requests: 0, changes: 0, starts: 0 };
   #process: TiedProcess | undefined;
@@ -78,7 +89,7 @@ export class Judge {
         const isRoutine = outcome.code < 400 || (call.verb === 'GET' && outcome.code === 404);
         if (!isRoutine || call.verb === 'WATCH') this.#record(call, outcome);
       },
-      beforeWrite: (call) => this.#beforeWrite(call),
+      beforeRequest: (call) => this.#beforeRequest(call),
       afterWrite: (call, outcome) => this.#afterWrite(call, outcome),
     });
   }
@@ -149,10 +160,10 @@ export class Judge {
   }
 
   /** Waits for a pause in its requests. The echo of its last write would wake even a deaf one. */
-  async rest(): Promise<void> {
+  async rest(pauseMs = restMs): Promise<void> {
     for (let turn = 0, seen = -1; turn < maxRests && seen !== this.counts.requests; turn++) {
       seen = this.counts.requests;
-      await this.waitUntil(() => false, restMs);
+      await this.waitUntil(() => false, pauseMs);
     }
   }
 
@@ -218,15 +229,15 @@ export class Judge {
   async #look(written?: Stored): Promise<Look> {
     const look = await this.shop.look(written);
     this.#lookedAt = performance.now();
-    if (look.violation) this.fail(look.violation);
+    if (look.violation) this.fail(look.violation.message, look.violation.rule);
     return look;
   }
 
-  async #beforeWrite(call: Call): Promise<boolean> {
-    this.#endStartup();
+  async #beforeRequest(call: Call): Promise<boolean> {
+    if (!call.isRead) this.#endStartup();
     if (!this.#isAboutTrial(call) || (await this.faults.before?.(call)) !== false) return true;
     this.#record(call, { code: 500 });
-    this.inject(t('The course rejected that write.'));
+    this.inject(t('The course rejected that request.'));
     return false;
   }
 
@@ -244,7 +255,7 @@ export class Judge {
     return this.faults.after?.() ?? true;
   }
 
-  /** A late write may be about the previous trial's Key. A POST has no name in its path. */
+  /** A late request may be about the previous trial's Key. A POST has no name in its path. */
   #isAboutTrial({ target }: Call): boolean {
     const name = target.split('/')[1];
     return name === undefined || this.shop.keys.some((key) => key.name === name);

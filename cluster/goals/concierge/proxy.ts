@@ -28,6 +28,7 @@ export interface Call {
   readonly resource: string;
   /** Such as `ada/door-1`, `shop/door-1/status` or only a namespace. */
   readonly target: string;
+  readonly isRead: boolean;
   readonly isDryRun: boolean;
 }
 
@@ -43,8 +44,8 @@ export interface ProxyHooks {
   onRequest(openRequests: number): void;
   /** Called for everything but a write to a Key or a Secret. */
   onRead(call: Call, outcome: Outcome): void;
-  /** Resolves to false to reject the write. */
-  beforeWrite(call: Call): Promise<boolean>;
+  /** Called in turn for a request about Keys or Secrets, except a watch. False rejects it. */
+  beforeRequest(call: Call): Promise<boolean>;
   /** Resolves to false to lose the response. */
   afterWrite(call: Call, outcome: Outcome): Promise<boolean>;
 }
@@ -136,15 +137,21 @@ export class FaultProxy {
       return this.upstream.forward({ method: request.method!, path, headers, body });
     };
     if (call.verb === 'WATCH') return this.#watch(call, url, send, response);
-    if (request.method === 'GET' || !['keys', 'secrets'].includes(call.resource)) {
+    const relay = async () => {
       const result = await readResponse(await send());
       this.hooks.onRead(call, result);
       return response.writeHead(result.code, result.headers).end(result.body);
-    }
+    };
+    if (!['keys', 'secrets'].includes(call.resource)) return relay();
+    const admit = async (): Promise<boolean> => {
+      if (!isCurrent()) response.destroy();
+      else if (await this.hooks.beforeRequest(call)) return true;
+      else reject(response, 500, 'InternalError', 'the course rejected this request');
+      return false;
+    };
+    if (call.isRead) return (await this.inTurn(admit)) && relay();
     return this.inTurn(async () => {
-      if (!isCurrent()) return response.destroy();
-      if (!(await this.hooks.beforeWrite(call)))
-        return reject(response, 500, 'InternalError', 'the course rejected this write');
+      if (!(await admit())) return;
       const result = await readResponse(await send());
       const isDelivered = await this.hooks.afterWrite(call, result);
       if (!isCurrent()) return response.destroy();
@@ -192,7 +199,8 @@ function parseCall(method: string, { pathname, searchParams }: URL): Call {
   const readVerb = isWatch ? 'WATCH' : name ? 'GET' : 'LIST';
   const target = [namespace, name].filter(Boolean).join('/');
   const isDryRun = searchParams.has('dryRun');
-  return { verb: method === 'GET' ? readVerb : method, resource, target, isDryRun };
+  const isRead = method === 'GET';
+  return { verb: isRead ? readVerb : method, resource, target, isRead, isDryRun };
 }
 
 /** Responses are always JSON, so that we can read them, and end a watch with an error of our own. */

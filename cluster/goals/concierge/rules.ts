@@ -23,8 +23,25 @@ export interface TrackedKey {
   now: Snapshot;
   /** Another program's finalizer, which must stay on the Key. */
   finalizer?: string | undefined;
-  /** How many codes the course has cost the Key, by destroying an original. */
-  spareCodes: number;
+  /** The codes that the Key's original has had, whether or not it lent them out. */
+  readonly codes: Set<string>;
+}
+
+/** A way to break the rules. Trials choose their hints by it. */
+export type Rule =
+  | 'two-copies'
+  | 'missing-finalizer'
+  | 'leftover-copy'
+  | 'removed-finalizer'
+  | 'changed-spec'
+  | 'owned-copy'
+  | 'reused-code'
+  | 'changed-code'
+  | 'early-status';
+
+export interface Violation {
+  readonly rule: Rule;
+  readonly message: string;
 }
 
 /** The first time that a code was in a copy. */
@@ -57,10 +74,10 @@ export function findUnfinished({ now, finalizer }: TrackedKey): string | undefin
 
 function findMissingWork(key: Key, { original, copies }: Snapshot): string | undefined {
   const { holder } = key.spec;
-  const { name, uid } = key.metadata;
+  const { name } = key.metadata;
   const [copy] = copies;
   if (!original) return t('The Key has no original: a Secret `{name}` in its namespace.', { name });
-  if (!original.metadata.ownerReferences?.some((owner) => owner.uid === uid))
+  if (!isOwnedBy(original, key))
     return t("The original has no owner reference with this Key's uid.");
   if (!original.data?.code) return t('The original has no `code`.');
   if (!copy) return t('The holder {holder} has no copy: a Secret `{name}`.', { holder, name });
@@ -84,22 +101,47 @@ export function findViolation(
   tracked: TrackedKey,
   before: Snapshot,
   loans: readonly Loan[],
-): string | undefined {
+): Violation | undefined {
   const { now, finalizer, holder } = tracked;
   const { key, copies } = now;
   const [first, second] = copies.map(({ metadata }) => metadata.namespace!);
-  if (first && second) return t('{first} and {second} both have a copy.', { first, second });
+  if (first && second)
+    return broke('two-copies', t('{first} and {second} both have a copy.', { first, second }));
   if (first && !key)
-    return t('The Key is gone, but {namespace} still has a copy.', { namespace: first });
-  if (finalizer && !key?.metadata.finalizers?.includes(finalizer))
-    return t("Your write removed another program's finalizer, `{finalizer}`.", { finalizer });
-  if (!key) return undefined;
-  if (key.spec.holder !== holder) return t("Your write changed the Key's `spec`.");
-  if (copies[0]?.metadata.ownerReferences?.some(({ uid }) => uid === key.metadata.uid))
-    return t(
-      "The copy has an owner reference to the Key. Those can't cross namespaces, so the garbage collector deletes the copy.",
+    return broke(
+      before.key?.metadata.finalizers?.length ? 'leftover-copy' : 'missing-finalizer',
+      t('The Key is gone, but {namespace} still has a copy.', { namespace: first }),
     );
-  return findWrongCode(tracked, loans) ?? findEarlyStatus(key, now, before);
+  if (finalizer && !key?.metadata.finalizers?.includes(finalizer))
+    return broke(
+      'removed-finalizer',
+      t("Your write removed another program's finalizer, `{finalizer}`.", { finalizer }),
+    );
+  if (!key) return undefined;
+  if (key.spec.holder !== holder)
+    return broke('changed-spec', t("Your write changed the Key's `spec`."));
+  if (copies[0] && isOwnedBy(copies[0], key))
+    return broke(
+      'owned-copy',
+      t(
+        "The copy has an owner reference to the Key. Those can't cross namespaces, so the garbage collector deletes the copy.",
+      ),
+    );
+  return (
+    broke('reused-code', findReusedCode(now, loans)) ??
+    broke('changed-code', findExtraCode(key, tracked.codes, loans)) ??
+    broke('early-status', findEarlyStatus(key, now, before))
+  );
+}
+
+function broke(rule: Rule, message: string | undefined): Violation | undefined {
+  return message ? { rule, message } : undefined;
+}
+
+/** Returns the code in the Key's own original. One that's being deleted only counts if it's lent. */
+export function findOwnCode({ key, original }: Snapshot): string | undefined {
+  if (!key || !original || original.metadata.deletionTimestamp) return undefined;
+  return isOwnedBy(original, key) ? original.data?.code : undefined;
 }
 
 /** Returns the loan that a Key's copy stands for, if it has a code from the controller. */
@@ -109,8 +151,8 @@ export function findLoan({ key, copies: [copy] }: Snapshot): Loan | undefined {
   return { code, uid: key.metadata.uid, holder: copy.metadata.namespace! };
 }
 
-function findWrongCode(tracked: TrackedKey, loans: readonly Loan[]): string | undefined {
-  const loan = findLoan(tracked.now);
+function findReusedCode(now: Snapshot, loans: readonly Loan[]): string | undefined {
+  const loan = findLoan(now);
   if (!loan) return undefined;
   const { code, uid, holder } = loan;
   const first = loans.find((each) => each.code === code)!;
@@ -119,9 +161,17 @@ function findWrongCode(tracked: TrackedKey, loans: readonly Loan[]): string | un
   if (first.holder !== holder)
     return t('{holder} got the code that {other} already knows.', { holder, other: first.holder });
   if (first !== own.at(-1)) return t('{holder} got its old code back, not a new one.', { holder });
+  return undefined;
+}
+
+function findExtraCode(key: Key, codes: Set<string>, loans: readonly Loan[]): string | undefined {
+  const { uid, generation } = key.metadata;
+  const lent = loans.filter((each) => each.uid === uid);
   // Only a new holder increases the generation of a Key that isn't being deleted.
-  const maxCodes = tracked.now.key!.metadata.generation! + tracked.spareCodes;
-  return own.length > maxCodes ? t("The code changed, although the holder didn't.") : undefined;
+  if (Math.max(codes.size, lent.length) <= generation!) return undefined;
+  return generation === 1
+    ? t("The code changed, although the holder didn't.")
+    : t('The code changed more often than the holder did.');
 }
 
 function findEarlyStatus(key: Key, now: Snapshot, before: Snapshot): string | undefined {
@@ -131,6 +181,10 @@ function findEarlyStatus(key: Key, now: Snapshot, before: Snapshot): string | un
   const missing = findMissingWork(key, now);
   const values = { generation: generation!, missing: missing ?? '' };
   return missing && t('The status says that generation {generation} is done. {missing}', values);
+}
+
+function isOwnedBy({ metadata }: Stored, key: Key): boolean {
+  return metadata.ownerReferences?.some(({ uid }) => uid === key.metadata.uid) ?? false;
 }
 
 function locate({ metadata }: Stored): { namespace: string } {

@@ -4,8 +4,11 @@ import { join } from 'node:path';
 import { t } from '../../../text/messages.ts';
 import { readKubeconfig } from '../../join/read-kubeconfig.ts';
 import { finishKeys } from './actions.ts';
-import { Judge, TrialFailure } from './judge.ts';
-import type { Trial } from './trials.ts';
+import { Judge, type Play, TrialFailure } from './judge.ts';
+import type { Trial } from './trial.ts';
+
+/** A sweep can take minutes, so it reports its progress this often. */
+const progressIntervalMs = 5000;
 
 export interface TrialOptions {
   /** The admin's kubeconfig for a cluster that has the CRD, the permissions and the namespaces. */
@@ -14,6 +17,8 @@ export interface TrialOptions {
   readonly dir: string;
   readonly signal: AbortSignal;
   readonly onProgress?: (text: string) => void;
+  /** The play that the first trial begins with. */
+  readonly firstPlay?: Play | undefined;
 }
 
 export interface TrialResult {
@@ -27,13 +32,17 @@ export interface TrialResult {
 export interface TrialReport {
   readonly results: readonly TrialResult[];
   /** `text` is Markdown, one paragraph per line. */
-  readonly failure?: { readonly id: string; readonly text: string };
+  readonly failure?: {
+    readonly id: string;
+    readonly text: string;
+    readonly play?: Play | undefined;
+  };
 }
 
 /** Runs these trials in order, until one fails. The controller has ended when this resolves. */
 export async function runTrials(
   trials: readonly Trial[],
-  { kubeconfig, dir, signal, onProgress }: TrialOptions,
+  { kubeconfig, dir, signal, onProgress, firstPlay }: TrialOptions,
 ): Promise<TrialReport> {
   using temp = mkdtempDisposableSync(join(tmpdir(), 'course-concierge-'));
   const upstream = readKubeconfig(kubeconfig);
@@ -45,12 +54,16 @@ export async function runTrials(
     judge.start();
     for (const trial of trials) {
       onProgress?.(formatProgress(trials, results));
-      const result = await runTrial(judge, trial).catch((error) => {
+      judge.onPlayed = createPlayCounter(onProgress);
+      const first = trial === trials[0] ? firstPlay : undefined;
+      const result = await runTrial(judge, trial, first).catch((error) => {
         if (error instanceof TrialFailure) return error;
         throw error;
       });
-      if (result instanceof TrialFailure)
-        return { results, failure: { id: trial.id, text: explain(trial, result, judge) } };
+      if (result instanceof TrialFailure) {
+        const text = explain(trial, result, judge);
+        return { results, failure: { id: trial.id, text, play: judge.play } };
+      }
       results.push(result);
     }
     return { results };
@@ -61,9 +74,9 @@ export async function runTrials(
   }
 }
 
-async function runTrial(judge: Judge, { id, run }: Trial): Promise<TrialResult> {
+async function runTrial(judge: Judge, { id, run }: Trial, first?: Play): Promise<TrialResult> {
   const { changes, starts } = judge.counts;
-  const outcome = (await run(judge)) === 'skipped' ? 'skipped' : 'survived';
+  const outcome = (await run(judge, first)) === 'skipped' ? 'skipped' : 'survived';
   await finishKeys(judge);
   const { counts } = judge;
   return { id, outcome, changes: counts.changes - changes, restarts: counts.starts - starts };
@@ -79,6 +92,17 @@ function formatProgress(trials: readonly Trial[], results: readonly TrialResult[
   ].join('\n');
 }
 
+function createPlayCounter(onProgress: TrialOptions['onProgress']): () => void {
+  let count = 0;
+  let reportedAt = Date.now();
+  return () => {
+    count++;
+    if (Date.now() - reportedAt < progressIntervalMs) return;
+    reportedAt = Date.now();
+    onProgress?.(t('Cases passed in this trial so far: {count} …', { count }));
+  };
+}
+
 export function describeSkip(): string {
   return t(
     'Trials about watches are skipped, because your controller polls. An informer would react sooner, and ask less of the apiserver.',
@@ -87,7 +111,7 @@ export function describeSkip(): string {
 
 /** The broken rule is a fact. The principle is a guess, and only fair once the fault has struck. */
 function explain(trial: Trial, { message, kind }: TrialFailure, judge: Judge): string {
-  const hint = kind === 'stuck' ? (trial.stuckHint ?? trial.hint) : trial.hint;
+  const hint = trial.hints?.[kind] ?? trial.hint;
   const advice =
     hint && judge.hasInjected && kind !== 'process'
       ? [

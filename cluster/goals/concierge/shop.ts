@@ -3,6 +3,7 @@ import type { Secret, Stored } from 'course/kit';
 import type { Connection } from '../../join/read-kubeconfig.ts';
 import {
   findLoan,
+  findOwnCode,
   findUnfinished,
   findViolation,
   type Key,
@@ -10,6 +11,7 @@ import {
   type Snapshot,
   shop,
   type TrackedKey,
+  type Violation,
 } from './rules.ts';
 
 export const keysPath = `/apis/concierge.example/v1/namespaces/${shop}/keys`;
@@ -21,7 +23,7 @@ export function getSecretPath(namespace: string, name: string): string {
 
 /** What has changed since the previous look. */
 export interface Look {
-  readonly violation?: string | undefined;
+  readonly violation?: Violation | undefined;
   readonly hasChanged: boolean;
   readonly hasKeyChanged: boolean;
 }
@@ -51,7 +53,8 @@ export class Shop {
 
   /** Begins to follow a name that no earlier trial has used. */
   track(holder: string): TrackedKey {
-    const key = { name: namePrefix + ++this.#serial, holder, now: { copies: [] }, spareCodes: 0 };
+    const name = namePrefix + ++this.#serial;
+    const key: TrackedKey = { name, holder, now: { copies: [] }, codes: new Set() };
     this.keys.push(key);
     return key;
   }
@@ -113,6 +116,8 @@ export class Shop {
     const original = secrets.find(({ metadata }) => metadata.namespace === shop);
     const now = { key, original, copies: secrets.filter((each) => each !== original) };
     tracked.now = now;
+    const ownCode = findOwnCode(now);
+    if (ownCode) tracked.codes.add(ownCode);
     const loan = findLoan(now);
     if (loan && !this.#loans.some(({ code }) => code === loan.code)) this.#loans.push(loan);
     return {

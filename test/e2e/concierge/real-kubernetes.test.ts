@@ -45,7 +45,7 @@ describe.runIf(!missing)('concierge on real Kubernetes', nightly, () => {
   }, 300_000);
   afterAll(() => apiserver.close());
 
-  it('passes the model solution', async () => {
+  it('passes the model solution', { timeout: 900_000 }, async () => {
     const { results, failure } = await judge(
       writeController(createTempDir('course-model-')),
       trials,
@@ -58,6 +58,8 @@ describe.runIf(!missing)('concierge on real Kubernetes', nightly, () => {
     'owns-the-copy-across-namespaces',
     'removes-every-finalizer',
     'compares-owners-by-name',
+    'lends-out-a-dying-original',
+    'makes-a-new-code-on-every-retry-of-a-move',
   ])('finds the same mistake in a controller that %s', async (name) => {
     const { trial, edits } = variants.find((variant) => variant.name === name)!;
     const dir = writeController(createTempDir('course-variant-'), edits);

@@ -4,11 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { course } from '../../../bin/testing/course-process.ts';
+import type { Play } from '../../../cluster/goals/concierge/judge.ts';
 import { runTrials } from '../../../cluster/goals/concierge/run-trials.ts';
 import { trials } from '../../../cluster/goals/concierge/trials.ts';
 import { getThrowawayCluster } from '../../../cluster/index.ts';
 import { createTempDir } from '../../support/create-temp-dir.ts';
-import { nightlyUnless } from '../../support/nightly.ts';
+import { nightly, nightlyUnless } from '../../support/nightly.ts';
 import { writeController } from './project.ts';
 import { variants } from './variants.ts';
 
@@ -16,7 +17,7 @@ const folder = mkdtempSync(join(tmpdir(), 'course-variants-'));
 const workspace = join(folder, 'my-cluster');
 const throwaway = await getThrowawayCluster(workspace);
 const sample = [
-  'derives-the-code-from-the-holder',
+  'goes-on-when-the-key-is-gone',
   'owns-the-copy-across-namespaces',
   'removes-every-finalizer',
   'deletes-its-original-and-waits',
@@ -33,11 +34,31 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
+function judgeVariant(name: string, firstPlay?: Play) {
+  const { trial, edits } = variants.find((variant) => variant.name === name)!;
+  const dir = writeController(createTempDir('course-variant-'), edits);
+  return runTrials(
+    trials.filter(({ id }) => id === trial),
+    { kubeconfig: throwaway.kubeconfig, dir, signal: new AbortController().signal, firstPlay },
+  );
+}
+
+it('begins a sweep with the play that failed last time', nightly, async () => {
+  const name = 'takes-a-failed-list-for-an-empty-one';
+  // The controller has been edited since this play failed, and no longer sends its request.
+  const outdated: Play = { step: 'move', point: 'request 0.0 GET secrets bob/*' };
+  const first = await judgeVariant(name, outdated);
+  expect(first.failure?.text).toMatch(/deletes the Key door-\d\d\./);
+
+  const second = await judgeVariant(name, first.failure?.play);
+  expect(second.failure?.text).toContain('deletes the Key door-1.');
+});
+
 it('has a variant for every trial', () => {
   expect(new Set(variants.map(({ trial }) => trial))).toEqual(new Set(trials.map(({ id }) => id)));
 });
 
-for (const { name, trial, edits } of variants)
+for (const { name, trial } of variants)
   it(
     `${trial} judges a controller that ${name}`,
     nightlyUnless(sample.includes(name)),
@@ -47,11 +68,7 @@ for (const { name, trial, edits } of variants)
         vi.useFakeTimers({ toFake: ['performance'] });
         onTestFinished(() => void vi.useRealTimers());
       }
-      const dir = writeController(createTempDir('course-variant-'), edits);
-      const { results, failure } = await runTrials(
-        trials.filter(({ id }) => id === trial),
-        { kubeconfig: throwaway.kubeconfig, dir, signal: new AbortController().signal },
-      );
+      const { results, failure } = await judgeVariant(name);
       if (process.env.COURSE_SHOW_PLAYS) console.info(failure?.text);
       const lines = failure?.text.split('\n') ?? [results[0]!.outcome];
       const stable = lines.filter(

@@ -18,6 +18,27 @@ const removeFinalizer =
 const setStatus = 'if (key.status?.observedGeneration !== generation) await markObserved(key);';
 const retry = 'setTimeout(enqueue, Math.min(minDelayMs * 2 ** count, maxDelayMs), id);';
 const listKeys = "custom.listCustomObjectForAllNamespaces({ ...keys, resourcePlural: 'keys' })";
+const deleteCopies = 'for (const copy of copies) await deleteSecret(copy);';
+const deleteCopiesIn = (holders: string) =>
+  [
+    deleteCopies,
+    `for (const copy of copies) if ([${holders}].includes(copy.metadata.namespace)) await deleteSecret(copy);`,
+  ] as const;
+const recordHolder = [
+  '{ observedGeneration: generation }',
+  '{ observedGeneration: generation, holder: key.spec.holder }',
+] as const;
+const readKey =
+  'await custom.getNamespacedCustomObject({ ...keys, namespace, name: key.metadata.name })';
+const pollEvery = (delayMs: string): Variant['edits'] => [
+  ['startInformer(keyInformer);', ''],
+  atEnd(`for (;; await new Promise((done) => setTimeout(done, ${delayMs})))
+    for (const key of (await ${listKeys}.catch(() => ({ items: [] }))).items) await reconcile(key).catch(() => {});`),
+];
+const failedListIsEmpty = [
+  'await listSecrets(key);',
+  'await listSecrets(key).catch(() => []);',
+] as const;
 const atStart = (code: string) => [firstLine, `${firstLine}\n${code}`] as const;
 const atEnd = (code: string) => ['startInformer(secretInformer);', code] as const;
 
@@ -79,7 +100,7 @@ export const variants: readonly Variant[] = [
   },
   {
     name: 'remembers-the-holder-in-memory',
-    trial: 'changes-while-down',
+    trial: 'sweep-crash',
     edits: [
       atStart('const holders = {};'),
       [
@@ -90,7 +111,7 @@ export const variants: readonly Variant[] = [
   },
   {
     name: 'takes-the-copy-back-before-changing-the-code',
-    trial: 'crash-after-each-write',
+    trial: 'sweep-crash',
     edits: [
       [
         ensureOriginal,
@@ -100,15 +121,15 @@ export const variants: readonly Variant[] = [
       ],
     ],
   },
-  { name: 'never-retries', trial: 'rejected-writes', edits: [[retry, '']] },
+  { name: 'never-retries', trial: 'sweep-rejection', edits: [[retry, '']] },
   {
     name: 'ignores-a-failed-delete',
-    trial: 'rejected-writes',
+    trial: 'sweep-rejection',
     edits: [['{ preconditions: { uid } } });', '{ preconditions: { uid } } }).catch(() => {});']],
   },
   {
     name: 'makes-a-new-code-after-a-timeout',
-    trial: 'lost-responses',
+    trial: 'sweep-lost-response',
     edits: [
       atStart('let isInDoubt = false;'),
       [
@@ -123,7 +144,7 @@ export const variants: readonly Variant[] = [
   },
   {
     name: 'adds-the-finalizer-last',
-    trial: 'crash-then-delete',
+    trial: 'sweep-crash-delete',
     edits: [
       [addFinalizer, ''],
       [setStatus, `${addFinalizer}\n${setStatus}`],
@@ -131,15 +152,64 @@ export const variants: readonly Variant[] = [
   },
   {
     name: 'trusts-the-holder-in-its-status',
-    trial: 'crash-then-move',
+    trial: 'sweep-crash-move',
     edits: [
-      [
-        '{ observedGeneration: generation }',
-        '{ observedGeneration: generation, holder: key.spec.holder }',
-      ],
+      recordHolder,
       [
         '(each) => !isRight(each)',
         '(each) => !isRight(each) && each.metadata.namespace === key.status?.holder',
+      ],
+    ],
+  },
+  {
+    name: 'only-cleans-up-the-holder-in-its-spec',
+    trial: 'sweep-crash-delete',
+    edits: [deleteCopiesIn('key.spec.holder')],
+  },
+  {
+    name: 'only-cleans-up-the-holder-in-its-status',
+    trial: 'sweep-crash-delete',
+    edits: [recordHolder, deleteCopiesIn('key.status?.holder')],
+  },
+  {
+    name: 'only-cleans-up-the-holders-in-its-spec-and-status',
+    trial: 'sweep-crash-move-delete',
+    edits: [recordHolder, deleteCopiesIn('key.spec.holder, key.status?.holder')],
+  },
+  {
+    name: 'makes-a-new-code-on-every-retry-of-a-move',
+    trial: 'sweep-crash',
+    edits: [
+      [
+        ensureOriginal,
+        `if (copies.some((copy) => copy.metadata.namespace !== key.spec.holder)) original.metadata.annotations = {};
+        ${ensureOriginal}`,
+      ],
+    ],
+  },
+  {
+    name: 'takes-a-failed-list-for-an-empty-one',
+    trial: 'sweep-rejection',
+    edits: [failedListIsEmpty],
+  },
+  {
+    name: 'polls-and-takes-a-failed-list-for-an-empty-one',
+    trial: 'sweep-rejection',
+    edits: [...pollEvery('200'), failedListIsEmpty],
+  },
+  {
+    name: 'reports-the-generation-of-a-later-read',
+    trial: 'sweep-move',
+    edits: [['await markObserved(key);', `await markObserved(${readKey});`]],
+  },
+  {
+    name: 'goes-on-when-the-key-is-gone',
+    trial: 'sweep-delete',
+    edits: [
+      [
+        addFinalizer,
+        `if (!finalizers.includes(finalizer))
+          await patchKey(key, { finalizers: [...finalizers, finalizer] }).catch((error) => { if (error.code !== 404) throw error; });`,
       ],
     ],
   },
@@ -174,7 +244,7 @@ export const variants: readonly Variant[] = [
     trial: 'slow-watch',
     edits: [
       [
-        'for (const copy of copies) await deleteSecret(copy);',
+        deleteCopies,
         'for (const copy of secretInformer.list()) if (copies.some((each) => each.metadata.uid === copy.metadata.uid)) await deleteSecret(copy);',
       ],
     ],
@@ -193,6 +263,16 @@ export const variants: readonly Variant[] = [
         addFinalizer,
         `if (!finalizers.includes(finalizer)) await new Promise((done) => setTimeout(done, 2500));
         ${addFinalizer}`,
+      ],
+    ],
+  },
+  {
+    name: 'lends-out-a-dying-original',
+    trial: 'reused-name',
+    edits: [
+      [
+        'if (!original.metadata?.deletionTimestamp) await deleteSecret(original);\n    return undefined;',
+        'original.metadata.annotations = {};',
       ],
     ],
   },
@@ -215,7 +295,7 @@ export const variants: readonly Variant[] = [
   },
   {
     name: 'exits-after-a-failed-write',
-    trial: 'rejected-writes',
+    trial: 'sweep-rejection',
     edits: [[retry, 'process.exit(1);']],
   },
   {
@@ -231,13 +311,24 @@ export const variants: readonly Variant[] = [
       ],
     ],
   },
+  { name: 'polls', trial: 'cut-watch', edits: pollEvery('200') },
   {
-    name: 'polls',
-    trial: 'cut-watch',
+    name: 'polls-with-a-varying-number-of-requests',
+    trial: 'sweep-rejection',
     edits: [
-      ['startInformer(keyInformer);', ''],
-      atEnd(`for (;; await new Promise((done) => setTimeout(done, 200)))
-        for (const key of (await ${listKeys}).items) await reconcile(key).catch(() => {});`),
+      ...pollEvery('20'),
+      atStart('let passes = 0;'),
+      [
+        ensureOriginal,
+        `for (let reads = passes++ % 5; reads > 0; reads--) ${readKey}; ${ensureOriginal}`,
+      ],
+    ],
+  },
+  {
+    name: 'makes-immutable-copies',
+    trial: 'edited-copy',
+    edits: [
+      ['getLabels(key) }, data: { code }', 'getLabels(key) }, immutable: true, data: { code }'],
     ],
   },
   {
