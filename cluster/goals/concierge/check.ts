@@ -4,7 +4,7 @@ import { t } from '../../../text/messages.ts';
 import type { StageRules } from '../engine/goal.ts';
 import { createStageObjects } from '../engine/goal-objects.ts';
 import { readGoalState, saveGoalState } from '../engine/goal-state.ts';
-import type { Play } from './judge.ts';
+import type { Play } from './faults.ts';
 import {
   createProject,
   finishProject,
@@ -29,7 +29,7 @@ interface ConciergeState {
 const lastStage = 2;
 
 /** Only a last resort, because the judge has its own clock, which a busy computer slows down. */
-export const trialMinutes = 60;
+export const trialMinutes = 120;
 
 export function hasProject(workspace: string): boolean {
   return existsSync(getProjectDir(workspace));

@@ -6,6 +6,7 @@ import type { Connection } from '../../join/read-kubeconfig.ts';
 import type { TiedProcess } from '../../real-apiserver/tied-process.ts';
 import { FairClock } from './clock.ts';
 import { startController } from './controller-process.ts';
+import type { Faults, Play } from './faults.ts';
 import { type Call, FaultProxy, type Outcome } from './proxy.ts';
 import type { Rule } from './rules.ts';
 import { type Look, Shop } from './shop.ts';
@@ -38,20 +39,6 @@ export class TrialFailure extends Error {
   ) {
     super(message);
   }
-}
-
-/** What a trial does to the controller's requests about Keys and Secrets. Both have the turn. */
-export interface Faults {
-  /** Resolves to false to reject the request. */
-  before?(call: Call): boolean | Promise<boolean>;
-  /** Only called for a write that changed something. Resolves to false to lose its response. */
-  after?(): boolean | Promise<boolean>;
-}
-
-/** Where a sweep injected its fault. It's stored, so that the next test can begin there. */
-export interface Play {
-  readonly step: 'create' | 'move' | 'delete';
-  readonly point: string;
 }
 
 export class Judge {

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { t } from '../../../text/messages.ts';
 import { readKubeconfig } from '../../join/read-kubeconfig.ts';
 import { finishKeys } from './actions.ts';
-import { Judge, type Play, TrialFailure } from './judge.ts';
+import type { Play } from './faults.ts';
+import { Judge, TrialFailure } from './judge.ts';
 import type { Trial } from './trial.ts';
 
 /** A sweep can take minutes, so it reports its progress this often. */

@@ -9,7 +9,8 @@ import {
   writeHolder,
   writeKey,
 } from './actions.ts';
-import type { Faults, Judge, Play } from './judge.ts';
+import type { Faults, Play } from './faults.ts';
+import type { Judge } from './judge.ts';
 import type { TrackedKey } from './rules.ts';
 
 const steps = {

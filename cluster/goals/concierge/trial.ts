@@ -1,4 +1,5 @@
-import type { Judge, Play, TrialFailure } from './judge.ts';
+import type { Play } from './faults.ts';
+import type { Judge, TrialFailure } from './judge.ts';
 
 export interface Trial {
   /** Stored, so it never changes. */

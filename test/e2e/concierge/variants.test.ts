@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { course } from '../../../bin/testing/course-process.ts';
-import type { Play } from '../../../cluster/goals/concierge/judge.ts';
+import type { Play } from '../../../cluster/goals/concierge/faults.ts';
 import { runTrials } from '../../../cluster/goals/concierge/run-trials.ts';
 import { trials } from '../../../cluster/goals/concierge/trials.ts';
 import { getThrowawayCluster } from '../../../cluster/index.ts';
