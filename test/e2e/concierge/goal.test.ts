@@ -101,7 +101,10 @@ it("exits with 2 if the trials can't run", async () => {
   expect(goal('--check')).toEqual({ code: 2, text: expect.stringContaining('returned an error') });
 });
 
-it('lets the model solution finish, and leaves a report and its permissions', nightly, () => {
+// It sweeps twice.
+const slow = { ...nightly, timeout: 600_000 };
+
+it('lets the model solution finish, and leaves a report and its permissions', slow, () => {
   writeVariant('removes-every-finalizer');
   expect(goal('--check')).toEqual({ code: 1, text: expect.stringContaining('Stage 2 complete') });
   expect(existsSync(join(dir, 'REPORT.md'))).toBe(false);
