@@ -20,6 +20,7 @@ export const serviceCidrChecks: readonly ConformanceCheck[] = [
         url: cluster.url('servicecidrs'),
         build: () => ({ spec: { cidrs: ['192.0.2.0/24'] } }),
         status: { conditions: [condition] },
+        statusIgnoresMetadata: true,
       }),
   },
   {
