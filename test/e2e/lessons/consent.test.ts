@@ -57,7 +57,7 @@ async function startTutorialPod(run: Run): Promise<void> {
     'Warning: …only start with your consent…npx course cluster up',
   );
   await run('kubectl get pods', waiting);
-  await run('kubectl get events', '…waiting for your consent…--allow-unisolated');
+  await run('kubectl get events', '…waiting for your consent…--allow-unisolated…');
 }
 
 describe.skipIf(!hasTools)('without bubblewrap', () => {
