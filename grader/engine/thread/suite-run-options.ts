@@ -4,7 +4,7 @@ import type { GradeCommand } from './protocol.ts';
 import type { RawRun, RawTest } from './raw-run.ts';
 import type { Failure } from './runner/run-tests.ts';
 
-/** What a worker can tell about a suite's promises. */
+/** Detects a suite's promises that never settle, or that reject without a handler. */
 export interface EventLoop {
   /** Awaits a promise, and rejects if nothing is left that could settle it. */
   waitFor(promise: PromiseLike<unknown>): Promise<unknown>;

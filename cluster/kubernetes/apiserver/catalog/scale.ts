@@ -3,7 +3,7 @@ import { formatSelector } from '../../objects/format-selector.ts';
 import type { ScalePaths } from '../crd/crd.ts';
 import { readPath, writePath } from '../crd/scale-paths.ts';
 
-/** Stands in for the replica count of a custom resource that has none, until a write sets it. */
+/** A placeholder for the replica count of a custom resource that has none, until a write sets it. */
 export const missingReplicas = -(2 ** 31);
 
 const workloadScalePaths: ScalePaths = {

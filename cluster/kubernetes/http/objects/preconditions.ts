@@ -1,5 +1,5 @@
-// What a request requires of the stored object. The registry checks this too, but only after the
-// pipeline's other checks, and it doesn't report which precondition failed.
+// What a request requires of the stored object. The registry checks this too, but doesn't report
+// which precondition failed. Only a stale resourceVersion in an update is left to the registry.
 // Upstream: apiserver pkg/registry/generic/registry/store.go and pkg/registry/rest/delete.go.
 import {
   ApiError,
