@@ -66,7 +66,8 @@ it('--leave removes the goal from the cluster but keeps it marked as reached', (
   goal('--leave');
   const before = goal().out;
   goal('harbor', '--no-wait');
-  expect(goal().out).toMatch(/▸ harbor.*\n +in progress/);
+  // With kubectl, the previous test has reached the goal, and another attempt keeps that mark.
+  expect(goal().out).toMatch(new RegExp(`${kubectlPath ? '✓' : '▸'} harbor.*\\n +in progress`));
   expect(goal('--leave')).toMatchObject({ code: 0, err: '' });
   expect(goal('harbor', '--check').code).toBe(2);
   expect(goal().out).toBe(before);
