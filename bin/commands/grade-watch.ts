@@ -46,9 +46,9 @@ export async function gradeOnSave(
         summary = await formatSummary(grader, session, [{ exercise, record }], options);
       return record;
     },
-    withTypeErrors: (record: ResultRecord) =>
+    withTypeErrors: (record: ResultRecord, signal: AbortSignal) =>
       options.reporter === 'text'
-        ? withDiagnostics(record, session, exercise)
+        ? withDiagnostics(record, session, exercise, { grader, signal })
         : withTypeErrors(record, createTypeCheck(session, exercise)),
   };
   const watch = watchGrading(path, work, {

@@ -158,7 +158,8 @@ async function printVerdicts(
       printColored(formatRecord(result, exercise, options, session.progress.read(), summary));
     // Printed text can't be amended, so a failure waits for the type check.
     if (record.problem !== null || record.tests.some(isFailure)) {
-      print(await withDiagnostics(record, session, exercise, typeCheck), await summarize());
+      const diagnostics = { grader, check: typeCheck };
+      print(await withDiagnostics(record, session, exercise, diagnostics), await summarize());
     } else {
       print(record);
       printTypeErrors(await withTypeErrors(record, typeCheck), options);

@@ -22,6 +22,8 @@ export interface GradeRequest {
   readonly root: string;
   /** The file to grade, relative to `root`. Defaults to the exercise's file. */
   readonly file?: string;
+  /** Grades this text in place of the file's own. Its imports still come from `root`. */
+  readonly source?: string;
   /**
    * Reproduces a randomized run. By default it's derived from the suite, so identical files get
    * identical verdicts.
@@ -173,7 +175,10 @@ export class Grader {
   ): Promise<GradingOutcome | 'cancelled'> {
     const { root, exercise, trace = false, bail, pointsOnly, owner, signal } = request;
     try {
-      const submission = new Submission(root, file, { providedLines: readProvidedLines(exercise) });
+      const submission = new Submission(root, file, {
+        providedLines: readProvidedLines(exercise),
+        source: request.source,
+      });
       const entry = { ...(await submission.readEntry()), types: declaredTypes(exercise) };
       if (signal.aborted) return 'cancelled';
       const texts = readExerciseTexts(exercise);

@@ -39,15 +39,19 @@ export const rules: readonly Rule[] = [
 const maxLineLength = 500;
 const maxQuotedLength = 120;
 
+/** Returns whether a failed test may have run a line of the exercise's file. */
+export type MayHaveRun = (failure: Failure, line: number) => boolean;
+
 /** Returns the record with the likeliest trap, if any, added to its problem and to each failure. */
 export function addTraps(
   record: ResultRecord,
   source: string,
   stub: string,
   imported: ReadonlyMap<string, string> = new Map(),
+  mayHaveRun?: MayHaveRun,
 ): ResultRecord {
   const { problem, submission } = record;
-  const findTrap = createTrapFinder(source, stub);
+  const findTrap = createTrapFinder(source, stub, mayHaveRun);
   const findImportedTrap = createImportedTrapFinder(source, imported);
   const explain = <T extends Failure>(failure: T, isSyntaxError = false): T => {
     const at = failure.at?.file === submission.file ? failure.at : null;
@@ -98,11 +102,13 @@ function findSyntaxTrap(source: string, errorLine: number): Trap | undefined {
 export function createTrapFinder(
   source: string,
   stub: string,
+  mayHaveRun: MayHaveRun = () => true,
 ): (failure: Failure) => Trap | undefined {
   const file = parseSource(source);
   const candidates = listCandidates(file, stub);
   return (failure) => {
-    const best = findBestCandidate(candidates, failure);
+    const possible = candidates.filter(({ line }) => mayHaveRun(failure, line));
+    const best = findBestCandidate(possible, failure);
     if (!best) return undefined;
     const { rule, node, line, code, fix } = best;
     const values = { name: quote(node.text), fix: quote(fix) };

@@ -27,7 +27,7 @@ export interface WatchListener {
 export interface WatchGrader {
   grade(signal: AbortSignal, onEarly: (early: ResultRecord) => void): Promise<ResultRecord>;
   /** Returns the record with type errors and language traps added. */
-  withTypeErrors(record: ResultRecord): Promise<ResultRecord>;
+  withTypeErrors(record: ResultRecord, signal: AbortSignal): Promise<ResultRecord>;
 }
 
 /**
@@ -50,7 +50,7 @@ export function watchGrading(path: string, grader: WatchGrader, listener: WatchL
       if (controller.signal.aborted) return;
       if (fingerprintWithImports(path) !== before) return void gradeNow();
       listener.graded(record);
-      const withErrors = await grader.withTypeErrors(record);
+      const withErrors = await grader.withTypeErrors(record, controller.signal);
       if (!controller.signal.aborted && (withErrors.typeErrors?.length || hasTraps(withErrors)))
         listener.typed(withErrors);
     } catch (error) {

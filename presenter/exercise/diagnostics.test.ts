@@ -30,7 +30,9 @@ writeFileSync(
 async function report(call: string): Promise<string> {
   const tests = [createFakeTest('A', 'works', { status: 'failed', expected: '1', did: [call] })];
   const session = { workspace: { dir } } as LearnerSession;
-  const record = await withDiagnostics(createFakeRecord({ tests }), session, exercise);
+  const graded = createFakeRecord({ tests });
+  const grader = { grade: async () => graded };
+  const record = await withDiagnostics(graded, session, exercise, { grader });
   return formatTextReport(record, exercise).replace(/\s+/g, ' ');
 }
 

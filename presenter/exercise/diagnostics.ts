@@ -1,6 +1,7 @@
 import type { Exercise } from '../../exercises/index.ts';
 import {
   findTypeErrors,
+  type Grader,
   type ResultRecord,
   readSolutionFiles,
   withTraps,
@@ -41,15 +42,23 @@ export function startTypeCheck(
     };
 }
 
+interface DiagnosticsOptions {
+  /** Finds out which lines a failed test ran. */
+  readonly grader: Pick<Grader, 'grade'>;
+  readonly check?: TypeCheck;
+  readonly signal?: AbortSignal;
+}
+
 /** Adds what helps a person to read a verdict: type errors and language traps. */
 export async function withDiagnostics(
   record: ResultRecord,
   session: LearnerSession,
   exercise: Exercise,
-  check: TypeCheck = createTypeCheck(session, exercise),
+  { grader, check = createTypeCheck(session, exercise), signal }: DiagnosticsOptions,
 ): Promise<ResultRecord> {
   // The traps come second, so that a UI can draw the verdict before the parser blocks its thread.
-  return withTraps(await withTypeErrors(record, check), session.workspace.dir, exercise);
+  const withTypes = await withTypeErrors(record, check);
+  return withTraps(withTypes, session.workspace.dir, exercise, grader, signal);
 }
 
 /** Waits for the type check and returns the record with its type errors added. */

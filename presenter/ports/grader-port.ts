@@ -52,14 +52,16 @@ export function createGraderPort(context: LearnerContext): ClosableGraderPort {
   };
 
   return {
-    gradeNow: async (id, signal, onEarly) => withTypes(id, await grade(id, signal, onEarly)),
+    gradeNow: async (id, signal, onEarly) =>
+      withTypes(id, await grade(id, signal, onEarly), signal),
     watch: (id, listener) => {
       installIfNew(context.requiredSession.workspace, context.exercise(id));
       const path = learnerFile(context.requiredSession.workspace, context.exercise(id));
       const work = {
         grade: (signal: AbortSignal, onEarly: EarlyFailureCallback) =>
           grade(id, signal, onEarly, 'watch'),
-        withTypeErrors: (record: ResultRecord) => withTypes(id, record),
+        withTypeErrors: (record: ResultRecord, signal: AbortSignal) =>
+          withTypes(id, record, signal),
       };
       watched = id;
       const stop = startOnceLoaded(
@@ -93,8 +95,13 @@ export function createGraderPort(context: LearnerContext): ClosableGraderPort {
     close: async () => (await opened?.catch(() => undefined))?.close(),
   };
 
-  async function withTypes(id: string, record: ResultRecord): Promise<ResultRecord> {
-    return withDiagnostics(record, context.requiredSession, context.exercise(id));
+  async function withTypes(
+    id: string,
+    record: ResultRecord,
+    signal: AbortSignal,
+  ): Promise<ResultRecord> {
+    const options = { grader: await grader(), signal };
+    return withDiagnostics(record, context.requiredSession, context.exercise(id), options);
   }
 }
 

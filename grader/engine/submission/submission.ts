@@ -28,6 +28,8 @@ export interface SubmissionOptions {
   readonly forDebuggers?: boolean;
   /** Lines that came with the stub. Errors are attributed to other lines where possible. */
   readonly providedLines?: ReadonlySet<string>;
+  /** Replaces the text of the graded file. It must have the same imports. */
+  readonly source?: string | undefined;
 }
 
 /**
@@ -180,6 +182,7 @@ export class Submission {
 
   /** Returns the source of a file that has been read. */
   getText(file: string): string {
+    if (file === this.file && this.options.source !== undefined) return this.options.source;
     const { content } = this.sources.get(file)!;
     if (content instanceof Error) throw content;
     return decodeText(content);
