@@ -23,7 +23,7 @@ export {
   type Rule,
   translateRules,
 } from './report/brief-rules.ts';
-export { issuesUrl, withIssuesUrl } from './report/bug-report.ts';
+export { issuesUrl, repositoryUrl, withIssuesUrl } from './report/bug-report.ts';
 export type { CallEntry } from './report/call-selection.ts';
 export { elideRepeatedError, translateCall } from './report/call-wording.ts';
 export { chooseCalls, findFailingCall } from './report/choose-calls.ts';

@@ -1,8 +1,10 @@
 import { repository } from '../../package.json';
 
-/** Where to report a bug. Empty until package.json names the repository. */
-export const issuesUrl: string =
-  repository.url && `${repository.url.replace(/^git\+|\.git$/g, '')}/issues`;
+/** The repository's web page. Empty until package.json names it. */
+export const repositoryUrl: string = repository.url.replace(/^git\+|\.git$/g, '');
+
+/** Where to report a bug, or empty. */
+export const issuesUrl: string = repositoryUrl && `${repositoryUrl}/issues`;
 
 /** Appends the issue tracker's URL, if there is one, to a request to report a bug. */
 export function withIssuesUrl(request: string): string {

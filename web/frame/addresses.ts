@@ -4,6 +4,7 @@ import { originalLanguage } from '../../text/index.ts';
 export const frontAddress = './';
 export const contentsAddress = './#contents';
 export const milestonesAddress = './#milestones';
+export const projectAddress = './#project';
 export const installAddress = './#install';
 export const glossaryAddress = 'glossary/';
 export const searchAddress = 'search/';

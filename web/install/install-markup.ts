@@ -1,3 +1,4 @@
+import { repositoryUrl } from '../../grader/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
 import { msg, t } from '../../text/messages.ts';
 import { interpolateHtml } from '../frame/format-text.ts';
@@ -21,11 +22,7 @@ export function installMarkup(link: Link, assets: string): Markup {
 <span>npm init -y</span>
 <span>npm install --ignore-scripts <span class="install-source">../${tarballName}</span></span>`;
   return markup`<div class="install">
-<p>${interpolateHtml(t('Install it to get a cluster that works with the real <code>kubectl</code>, troubleshooting goals, a debugger and your own editor. You need <a href="https://nodejs.org" target="_blank">Node</a> 26 or newer.'))}</p>
-<p>${interpolateHtml(t('<strong>On a Mac</strong>, these steps give you most of the course. For isolated Pods, NetworkPolicies, real images and sandboxed grading, clone its repository and use the dev container instead: see <code>docs/container.md</code> there. Neither has been run on a real Mac yet.'))}</p>
-<p>${interpolateHtml(t('<strong>On Windows</strong>, the cluster requires WSL: run <code>wsl --install</code> in PowerShell, then follow these steps in Ubuntu. Lessons and exercises work without it. If PowerShell blocks scripts, use <code>npm.cmd</code> and <code>npx.cmd</code>.'))}</p>
-<p>${interpolateHtml(t('<strong>On Linux</strong>, isolation needs bubblewrap, which Ubuntu blocks by default. After you install the course, <code>npx course doctor</code> prints the command that you need.'))}</p>
-<ol>
+${listInstallNotes().map((note) => markup`<p>${note}</p>\n`)}<ol>
 <li><p class="install-by-file">${interpolateHtml(t('Download <a href="{address}" download>{file}</a> and open a terminal in the folder where you saved it.'), { address: link(`${assets}/${tarballName}`), file: tarballName })}</p>
 <p>${t('Install the course into a new folder:')}</p>
 ${commandsMarkup(install, msg('the install commands'))}</li>
@@ -34,6 +31,40 @@ ${commandsMarkup(install, msg('the install commands'))}</li>
 ${commandsMarkup(markup`<span>npx --no-install course launch</span>`, msg('the launch command'))}</li>
 </ol>
 </div>`;
+}
+
+/** Lists what to know before the first command, a paragraph each. */
+export function listInstallNotes(repository: string = repositoryUrl): Markup[] {
+  return [
+    interpolateHtml(
+      t(
+        'Install it to get a cluster that works with the real <code>kubectl</code>, troubleshooting goals, a debugger and your own editor. You need <a href="https://nodejs.org" target="_blank">Node</a> 26 or newer.',
+      ),
+    ),
+    // A site that was built without a repository has nothing to clone.
+    repository
+      ? interpolateHtml(
+          t(
+            '<strong>On a Mac</strong>, these steps give you most of the course. For isolated Pods, NetworkPolicies, real images and sandboxed grading, clone <a href="{repository}" target="_blank">its repository</a> and use the dev container instead: see <code>docs/container.md</code> there. Neither has been run on a real Mac yet.',
+          ),
+          { repository },
+        )
+      : interpolateHtml(
+          t(
+            '<strong>On a Mac</strong>, these steps give you most of the course, but they haven’t been run on a real Mac yet. For isolated Pods, NetworkPolicies, real images and sandboxed grading, follow them in a Linux virtual machine.',
+          ),
+        ),
+    interpolateHtml(
+      t(
+        '<strong>On Windows</strong>, the cluster requires WSL: run <code>wsl --install</code> in PowerShell. Then install Node inside Ubuntu, even if Windows already has it, and follow these steps there. Lessons and exercises work without WSL. If PowerShell blocks scripts, use <code>npm.cmd</code> and <code>npx.cmd</code>.',
+      ),
+    ),
+    interpolateHtml(
+      t(
+        '<strong>On Linux</strong>, isolation needs bubblewrap, which Ubuntu blocks by default. After you install the course, <code>npx course doctor</code> prints the command that you need.',
+      ),
+    ),
+  ];
 }
 
 function commandsMarkup(lines: Markup, messageId: string): Markup {

@@ -44,7 +44,7 @@ ${choiceButton('', t('Return to the core path'))}
 <h3 id="milestones">${t('Choose a milestone')}</h3>
 <p>${t('Each of these needs only the core path.')} ${t('Take them in any order. The most useful come first.')}</p>
 <ol class="short-way later-milestones">${listLaterMilestones(outline).map(render)}</ol>
-<h3>${t('Final project')}</h3>
+<h3 id="project">${t('Final project')}</h3>
 <p>${t(projectStep.summary)} ${t('It takes three to five hours, and you can start at any time.')} <a href="${link(installAddress)}">${t('Install the course, then run:')}</a> <code>${formatStepCommand(projectStep)}</code></p>
 <div class="short-way">${getProjectLessons(outline).map((item) => stepLink(item, words, link))}</div>
 <h3>${t('Epilogue')}</h3>

@@ -1,15 +1,28 @@
 import { experimentBlocks, type Lesson } from '../../../content/index.ts';
 import { readTextFile } from '../../../exercises/index.ts';
-import { formatCheckpointTitle, itemsOf, type Milestone } from '../../../learner/index.ts';
+import {
+  formatCheckpointTitle,
+  itemsOf,
+  listCoreMilestones,
+  listLaterMilestones,
+  type Milestone,
+  projectStep,
+} from '../../../learner/index.ts';
 import { challengeWords, listChallenges, type SearchDocument } from '../../../presenter/index.ts';
 import { plainText } from '../../../text/index.ts';
+import { t } from '../../../text/messages.ts';
 import {
   challengeAddress,
   checkpointAddress,
+  contentsAddress,
   exerciseAddress,
   glossaryAddress,
+  installAddress,
   lessonAddress,
+  milestonesAddress,
+  projectAddress,
 } from '../../frame/addresses.ts';
+import { listInstallNotes } from '../../install/install-markup.ts';
 import type { Course } from '../course.ts';
 import { type SectionPart, splitLesson, termAnchor } from '../sections.ts';
 import { termTitle } from '../typeset-line.ts';
@@ -20,13 +33,13 @@ export interface Passage extends SearchDocument {
   readonly language: string;
   /** The lesson's title, if this is one of its sections. */
   readonly within?: string;
-  /** The title of a checkpoint's or a challenge's milestone, which a result shows in place of its kind. */
+  /** What a result shows in place of its kind, such as the title of a checkpoint's milestone. */
   readonly label?: string;
 }
 
 /**
  * Lists the documents that the terminal searches, with lessons split into sections, and then the
- * checkpoints and challenges.
+ * checkpoints, the challenges and the front page's sections.
  */
 export function listPassages(course: Course): Passage[] {
   const { language } = course.words;
@@ -51,7 +64,44 @@ export function listPassages(course: Course): Passage[] {
     ];
   });
   const tasks = course.outline.milestones.flatMap((each) => listTaskPassages(each, language));
-  return [...terms, ...items, ...tasks];
+  return [...terms, ...items, ...tasks, ...listFrontPassages(course)];
+}
+
+/** Lists the parts of the front page that no lesson covers. Their `kind` only sets their rank. */
+function listFrontPassages({ outline, words: { language } }: Course): Passage[] {
+  const section = { kind: 'exercise', id: '', label: t('Contents'), language } as const;
+  const listTitles = (milestones: readonly Milestone[]) =>
+    milestones.map(({ title }) => title).join('\n\n');
+  const notes = listInstallNotes().map(({ text }) => text.replace(/<[^>]+>/g, ''));
+  return [
+    {
+      ...section,
+      title: t('The core path'),
+      text: listTitles(listCoreMilestones(outline)),
+      address: contentsAddress,
+    },
+    {
+      ...section,
+      title: t('Choose a milestone'),
+      text: listTitles(listLaterMilestones(outline)),
+      address: milestonesAddress,
+    },
+    {
+      ...section,
+      title: t('Final project'),
+      text: t(projectStep.summary),
+      address: projectAddress,
+    },
+    {
+      ...section,
+      kind: 'lesson',
+      label: t('Install'),
+      names: [t('Install'), 'Windows', 'WSL', 'Mac', 'macOS'],
+      title: t('Install the course'),
+      text: notes.join('\n\n'),
+      address: installAddress,
+    },
+  ];
 }
 
 /** Lists a milestone's checkpoint and challenges, which rank like exercises. */

@@ -83,6 +83,11 @@ it.each([
   ['challenge', /#challenge\//],
   ['raft challenge 3', /#challenge\/forgetful$/],
   ['checkpoint 2', /#checkpoint\//],
+  ['final project', /#project$/],
+  ['install', /#install$/],
+  ['wsl', /#install$/],
+  ['mac', /#install$/],
+  ['windows', /#install$/],
 ])('the site finds the page for "%s"', (query, address) => {
   const [first] = searchDocuments(listPassages(english), query);
   expect((first!.doc as Passage).address).toMatch(address);
