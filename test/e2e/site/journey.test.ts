@@ -187,6 +187,10 @@ describeInBrowsers((context) => {
     await first.tab.evaluate("document.querySelector('#notice button').click()");
     await first.expectText('.cm-content').toContain('/*mine*/');
     await second.waitFor('open in another tab');
+
+    await second.click('nav [data-open-workspace]');
+    await second.expectText('#workspace-dialog[open]').toContain('Your work');
+    await first.waitFor('open in another tab');
   });
 
   it('two sites on the same host have separate workspaces and locks', async () => {
