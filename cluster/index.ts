@@ -2,7 +2,6 @@
 
 import type { Scene } from '#scene';
 import type { AuthorError, Exercise } from '../exercises/index.ts';
-import type { Step } from '../grader/index.ts';
 import type { ClusterConnection } from './addons/helm/cluster/cluster-api.ts';
 import type { InstallRequest, InstallResult } from './addons/helm/install.ts';
 import type { ReleaseName } from './addons/helm/releases/ownership.ts';
@@ -34,7 +33,7 @@ import type { ImageStore, LoadedImage } from './runtime/image-store/image-store.
 import type { LoadOptions, LoadProgress, LoadResult } from './runtime/image-store/load-images.ts';
 import type { SceneListener } from './scenes/perform-scene.ts';
 import type { LiveWorkspace } from './scenes/play-live.ts';
-import type { SceneEnd, SceneEvent } from './scenes/scene-event.ts';
+import type { SceneEnd, SceneEvent, VerdictSteps } from './scenes/scene-event.ts';
 import type { SnapshotContents } from './servers/etcd/snapshot/read-snapshot-file.ts';
 
 export { suggestIsolation, suggestIsolationBriefly } from '../grader/hosting.ts';
@@ -352,10 +351,10 @@ export async function playUnfinished(
   root: string,
   signal: AbortSignal,
   onEvent: (event: SceneEvent) => void,
-  failingStep: Step | undefined,
+  steps: VerdictSteps | undefined,
 ): Promise<SceneEvent[]> {
   const scenes = await import('./scenes/rehearse-scene.ts');
-  return scenes.playUnfinished(scene, root, signal, onEvent, failingStep);
+  return scenes.playUnfinished(scene, root, signal, onEvent, steps);
 }
 
 /** Plays a scene on a simulated cluster with files that have passed, and returns all events. */

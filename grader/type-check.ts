@@ -1,9 +1,8 @@
 import { execFile } from 'node:child_process';
 import { accessSync, constants, existsSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { setPriority } from 'node:os';
 import { dirname, join } from 'node:path';
-import { createTempFolder, isWindows, removeTempFolder } from '../platform/index.ts';
+import { createTempFolder, isWindows, lowerPriority, removeTempFolder } from '../platform/index.ts';
 import { learnerCompilerOptions } from './compiler-options.ts';
 import { courseRoot } from './course-root.ts';
 import { kitTypes } from './kit-types.ts';
@@ -165,16 +164,3 @@ function runCompiler(
     lowerPriority(child.pid);
   });
 }
-
-/**
- * Lowers the compiler's priority, because grading may be running at the same time and matters more.
- */
-function lowerPriority(pid: number | undefined): void {
-  try {
-    if (pid !== undefined) setPriority(pid, niceness);
-  } catch {
-    // The compiler just keeps its normal priority.
-  }
-}
-
-const niceness = 10;

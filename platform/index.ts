@@ -6,6 +6,7 @@ export { enableCompileCache, getCompileCacheEnv } from './compile-cache.ts';
 export { copyTree } from './copy-tree.ts';
 export { isNewerVersion } from './is-newer-version.ts';
 export { lazy } from './lazy.ts';
+export { lowerPriority } from './lower-priority.ts';
 export { getPermissionFixCommand, suggestPermissionFix } from './permissions.ts';
 export { removeTree } from './remove-tree.ts';
 export { requireLocks } from './require-locks.ts';

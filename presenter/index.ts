@@ -93,7 +93,7 @@ export {
   recapWords,
 } from './recap.ts';
 export type { RunnerAction } from './runner-action.ts';
-export { findSceneFailures } from './scene/find-scene-failures.ts';
+export { findSceneFailures, findStepToStart } from './scene/find-scene-failures.ts';
 export { sanitizeSceneEvent } from './scene/sanitize-scene-event.ts';
 export { ScenePlayer } from './scene/scene-player.ts';
 export {

@@ -10,6 +10,7 @@ export const entryPoints = {
     'call-thread': 'grader/calls/call-thread.ts',
     'nftables-namespace': 'cluster/nftables/namespace/main.ts',
     'cluster-program': 'bin/cluster-program.ts',
+    'symptom-program': 'bin/symptom-program.ts',
     'lane-process': 'classroom/grading/grading-process-main.ts',
     'code-pages': 'classroom/tables/code-pages.ts',
   },

@@ -70,6 +70,11 @@ export interface ClusterPort extends ScenePort {
    * Resolves to undefined if no cluster is running. Given a goal, connects to that goal's cluster.
    */
   connect(goal?: Goal): Promise<LiveCluster | undefined>;
+  /**
+   * Plays an exercise's scene on a simulated cluster, without blocking the UI or the grader.
+   * Resolves to what goes wrong for lack of `nextStep`, if anything, or to null if it's aborted.
+   */
+  findSymptom(exercise: string, nextStep: number, signal: AbortSignal): Promise<string | null>;
   /** Starts a cluster in the background. Rejects with a message for the learner. */
   start(): Promise<void>;
   /** Returns the latest conformance test score, or undefined if the tests have never been run. */

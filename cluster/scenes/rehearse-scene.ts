@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import type { Scene } from '#scene';
 import { readCatalog, secretFiles, storyId } from '../../exercises/index.ts';
 import { SubmissionProblem } from '../../grader/hosting.ts';
-import { courseRoot, listSimulationParts, type Step } from '../../grader/index.ts';
+import { courseRoot, listSimulationParts } from '../../grader/index.ts';
 import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
 import { t } from '../../text/messages.ts';
 import { adminToken, createDiagnosisClusterOptions } from '../diagnosis/cluster-options.ts';
 import { CoreProcess } from '../supervisor/core-process.ts';
 import { buildSceneBundle, type FallbackMode } from './scene-bundle.ts';
-import type { SceneEvent } from './scene-event.ts';
+import type { SceneEvent, VerdictSteps } from './scene-event.ts';
 import { type OnEvent, type SceneCluster, simulateScene } from './simulate-scene.ts';
 import { StandaloneFiles } from './standalone-files.ts';
 
@@ -50,7 +50,7 @@ export async function playUnfinished(
   root: string,
   signal?: AbortSignal,
   onEvent?: OnEvent,
-  failingStep?: Step,
+  { failingStep, nextStep }: VerdictSteps = {},
 ): Promise<SceneEvent[]> {
   const ownIds = Object.keys(scene.listens);
   try {
@@ -59,6 +59,7 @@ export async function playUnfinished(
       ownIds,
       fallback: 'unwritten',
       failingStep,
+      nextStep,
       signal,
       onEvent,
     });
@@ -92,18 +93,17 @@ export function playPassed(
   });
 }
 
-interface PlayOptions {
+interface PlayOptions extends VerdictSteps {
   readonly root: string;
   readonly ownIds: readonly string[];
   readonly fallback: FallbackMode;
   readonly hasPassed?: boolean;
-  readonly failingStep?: Step | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly onEvent?: OnEvent | undefined;
 }
 
 async function playInSandboxes(scene: Scene, options: PlayOptions): Promise<SceneEvent[]> {
-  const { root, ownIds, fallback, hasPassed, failingStep, signal, onEvent } = options;
+  const { root, ownIds, fallback, hasPassed, failingStep, nextStep, signal, onEvent } = options;
   // The story simulation uses every exercise in the cluster, so take the list from there. Importing
   // `partNames` would pull the cluster's code into the site's bundle.
   const ids = [...listSimulationParts(storyId), ...ownIds];
@@ -141,6 +141,7 @@ async function playInSandboxes(scene: Scene, options: PlayOptions): Promise<Scen
       open,
       hasPassed,
       failingStep,
+      nextStep,
       ...(fallback === 'unwritten' && { openStandalone }),
     };
     const result = await simulateScene(scene, setup, (event) => {

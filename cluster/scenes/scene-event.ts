@@ -53,6 +53,16 @@ export interface SceneEnd {
    * loaded.
    */
   outcome?: 'right' | 'wrong' | 'stopped';
+  /** What went wrong, in one sentence. Set only if the next step to write is what fixes it. */
+  symptom?: string;
+}
+
+/** What the verdict says about a file that doesn't pass. */
+export interface VerdictSteps {
+  /** The step that the verdict says to fix. The scene never points to another one. */
+  readonly failingStep?: Step | undefined;
+  /** The number of the step to write next, if it hasn't been started and the earlier ones pass. */
+  readonly nextStep?: number | undefined;
 }
 
 /**

@@ -1,7 +1,6 @@
 import type { Pod } from 'course/kit';
-import type { Scene } from '#scene';
+import type { Mismatch, Scene } from '#scene';
 import type { ClusterPicture } from '#simulation';
-import type { Step } from '../../grader/index.ts';
 import { joinSentences, t } from '../../text/messages.ts';
 import { type Core, SimulatedBackend } from '../client/simulated-backend.ts';
 import type { LiveClusterOptions } from '../kubernetes/live/live-cluster.ts';
@@ -15,7 +14,12 @@ import { performScene } from './perform-scene.ts';
 import { performStandalone } from './perform-standalone.ts';
 import type { InstrumentedFile, Task } from './reference-fallback.ts';
 import type { SceneConnection } from './scene-connection.ts';
-import { describeMismatch, type SceneEnd, type SceneEvent } from './scene-event.ts';
+import {
+  describeMismatch,
+  type SceneEnd,
+  type SceneEvent,
+  type VerdictSteps,
+} from './scene-event.ts';
 import { SceneMachine } from './scene-machine.ts';
 
 /**
@@ -31,7 +35,8 @@ export interface SceneCluster
 
 /** Everything needed to play a scene, possibly more than once. */
 export interface SceneSetup
-  extends Pick<InstrumentedFile, 'standIns' | 'isUnwritten' | 'firstTask'> {
+  extends Pick<InstrumentedFile, 'standIns' | 'isUnwritten' | 'firstTask'>,
+    VerdictSteps {
   /**
    * Starts a cluster. With `isReference`, the reference solution replaces the whole file, and its
    * calls are recorded instead.
@@ -44,8 +49,6 @@ export interface SceneSetup
   openStandalone?(isReference: boolean): Promise<SceneCluster['call']>;
   /** The files have passed, but no live cluster is available. The scene ends as it would on one. */
   readonly hasPassed?: boolean;
-  /** The step that the verdict says to fix. The scene never points to another one. */
-  readonly failingStep?: Step | undefined;
   /** Maps a stack trace to a line in the learner's file. */
   locate(stack: string): { readonly file: string; readonly line: number } | null;
 }
@@ -65,7 +68,8 @@ export type OnEvent = (event: SceneEvent) => void;
  * A scene is a series of acts, each starting with a `step` event. It never fails because an
  * exercise step isn't written yet. The reference solution fills in for individual functions
  * (`standIns`) where it can. Where that isn't enough, the scene is replayed with the whole
- * reference solution and shown from the current act on.
+ * reference solution and shown from the current act on. The exception is a script in `before`,
+ * which is there to show what the next step fixes.
  */
 export async function simulateScene(
   scene: Scene,
@@ -73,7 +77,7 @@ export async function simulateScene(
   onEvent: OnEvent,
 ): Promise<SceneEnd> {
   if (setup.hasPassed) return simulatePassed(scene, setup, onEvent);
-  const { standIns, isUnwritten, firstTask, failingStep } = setup;
+  const { standIns, isUnwritten, firstTask, failingStep, nextStep } = setup;
   const replayWithReference = async (missing: Task, actsShown: number, next: Task) => {
     const text = describeTakeover(missing, actsShown);
     onEvent({ kind: 'preparing', text, cast: { standIns: 'all' } });
@@ -86,15 +90,19 @@ export async function simulateScene(
   };
   if (isUnwritten) return replayWithReference(firstTask, 0, firstTask);
 
+  const script = nextStep === undefined ? undefined : scene.before?.[nextStep];
   const {
     end,
     stack = '',
     blamed = [],
     acts,
     lastAct,
-  } = await playLearnerFile(scene, setup, onEvent);
+  } = script
+    ? // Such a script never gets to a step that the reference solution would fill in.
+      await playLearnerFile({ ...scene, ...script }, { ...setup, standIns: new Map() }, onEvent)
+    : await playLearnerFile(scene, setup, onEvent);
   const steps = [...standIns.values()].flat();
-  const blamesOnlyUnwritten = blamed.every((step) => steps.includes(step));
+  const blamesOnlyUnwritten = !script && blamed.every((step) => steps.includes(step));
   const missing = findUnimplemented(stack) ?? (blamesOnlyUnwritten ? blamed[0] : undefined);
   const missingSteps = typeof missing === 'number' ? [...steps, missing] : steps;
   const next = missingSteps.length > 0 ? Math.min(...missingSteps) : missing;
@@ -199,13 +207,26 @@ async function playOnce(scene: Scene, setup: SceneSetup, isReference: boolean, o
       ? t('Everything went as expected, but the tests check more than this scene does.')
       : describeMismatch(result, setup.failingStep);
     const end: SceneEnd = { kind: 'end', ok: false, outcome: isRight ? 'right' : 'wrong', text };
-    return isRight ? { end, sentence: result } : { end, blamed: result.steps };
+    if (isRight) return { end, sentence: result };
+    const symptom = isReference ? undefined : describeSymptom(result, scene, setup);
+    return { end: symptom ? { ...end, symptom } : end, blamed: result.steps };
   } catch (error) {
     const stack = backend?.failures[0]?.error ?? formatStack(error as Error);
     const text = describeStop(stack, setup);
     const end: SceneEnd = { kind: 'end', ok: false, outcome: 'stopped', text };
     return { end, stack };
   }
+}
+
+/** Describes a mismatch without its advice, but only if the next step is what fixes it. */
+function describeSymptom(
+  { expected, actual, steps }: Mismatch,
+  { before }: Scene,
+  { nextStep }: VerdictSteps,
+): string | undefined {
+  if (nextStep === undefined) return undefined;
+  const isFixedNext = steps ? steps.includes(nextStep) : before?.[nextStep] !== undefined;
+  return isFixedNext ? describeMismatch({ expected, actual }) : undefined;
 }
 
 /** Returns the stack with its message first, which only V8 does by default. */

@@ -10,9 +10,9 @@ export type InformerMove =
   | { readonly do: 'add' | 'done'; readonly key: string }
   /**
    * `join` adds a late handler. `connect` starts with an empty queue, which `enqueueKeys` fills
-   * from then on.
+   * from then on. `poll` finds no events.
    */
-  | { readonly do: 'join' | 'get' | 'connect' }
+  | { readonly do: 'join' | 'poll' | 'get' | 'connect' }
   | { readonly do: 'work'; readonly fails: boolean };
 
 /** The state after the last move. */

@@ -38,6 +38,11 @@ export interface Scene {
   readonly referenceName?: string;
   /** The exercises in `listens` that run the reference solution. Only the finale has any. */
   readonly references?: readonly string[];
+  /**
+   * The script to play instead while a step is the next to write, by that step's number. It shows
+   * what goes wrong without the step, where the reference solution would otherwise fill it in.
+   */
+  readonly before?: Readonly<Record<number, Partial<Pick<Scene, 'play' | 'standalone'>>>>;
   /** Plays the scene. Returns the closing sentence for a passing file, or the mismatch. */
   play(stage: Stage): Promise<string | Mismatch>;
 }

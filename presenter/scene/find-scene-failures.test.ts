@@ -21,7 +21,7 @@ function findFailures(...statuses: ResultRecord['status'][]) {
 
 it('finds each exercise that fails, and its step', async () => {
   expect(await findFailures('passed', 'failed', 'failed')).toMatchObject([
-    { exercise: { id: '1' }, step: { number: 2, title: 'B' } },
+    { exercise: { id: '1' }, failingStep: { number: 2, title: 'B' } },
     { exercise: { id: '2' } },
   ]);
 });

@@ -3,16 +3,20 @@ import {
   evaluateSteps,
   findFailures,
   getExerciseSteps,
+  maskLaterFailures,
   type ResultRecord,
   type Step,
 } from '../../grader/index.ts';
+import { getVerdictState } from '../exercise/focused-step.ts';
 import type { RegradePort } from '../ports/ports.ts';
 
 /** One of a scene's exercises that doesn't pass. */
 export interface SceneFailure {
   readonly exercise: Exercise;
   /** The step whose failure the verdict leads with, so that the scene can point to the same. */
-  readonly step: Step | undefined;
+  readonly failingStep: Step | undefined;
+  /** See `findStepToStart`. */
+  readonly nextStep: number | undefined;
 }
 
 /**
@@ -28,9 +32,27 @@ export async function findSceneFailures(
   for await (const record of grader.regrade(exercises, signal)) {
     if (record.status === 'passed') continue;
     const exercise = exercises.find(({ id }) => id === record.exercise)!;
-    failures.push({ exercise, step: findFailingStep(exercise, record) });
+    failures.push({
+      exercise,
+      failingStep: findFailingStep(exercise, record),
+      nextStep: findStepToStart(exercise, record),
+    });
   }
   return failures;
+}
+
+/**
+ * Returns the number of the step to write next, if the learner hasn't started it, and there are
+ * earlier steps that all pass.
+ */
+export function findStepToStart(
+  exercise: Pick<Exercise, 'steps' | 'points'>,
+  record: ResultRecord,
+): number | undefined {
+  const steps = evaluateSteps(getExerciseSteps(exercise), record.tests);
+  const next = steps.find(({ state }) => state !== 'works');
+  const state = getVerdictState({ ...record, tests: maskLaterFailures(steps, record.tests) });
+  return state === 'waiting' && next && next.number > 1 ? next.number : undefined;
 }
 
 function findFailingStep(exercise: Exercise, { tests }: ResultRecord): Step | undefined {

@@ -28,7 +28,7 @@ export async function* playScene(
   const play = failure && !scene.references ? playUnfinished : playPassed;
   const events = new ReadableStream<SceneEvent>({
     async start(stream) {
-      const all = await play(scene, root, signal, (event) => stream.enqueue(event), failure?.step);
+      const all = await play(scene, root, signal, (event) => stream.enqueue(event), failure);
       stream.enqueue(all.at(-1)!);
       stream.close();
     },

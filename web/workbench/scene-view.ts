@@ -40,12 +40,16 @@ export interface SceneView {
 /** The outline of a cluster, shown until its first picture is ready. */
 export const placeholderMarkup = markup`<div class="placeholder"><i></i><i></i><i></i><i></i></div>`;
 
-/** Renders a scene's player into `host`. It runs until `signal` is aborted. */
+/**
+ * Renders a scene's player into `host`. It runs until `signal` is aborted. `onSymptom` doesn't wait
+ * for playback to reach the end.
+ */
 export function mountScene(
   host: HTMLElement,
   id: string,
   workbench: Workbench,
   signal: AbortSignal,
+  onSymptom?: (symptom: string) => void,
 ): SceneView {
   host.innerHTML =
     markup`<div class="scene-controls"></div><div class="stage">${placeholderMarkup}</div><div class="caption"></div><div class="scene-notes"></div>`.text;
@@ -76,9 +80,11 @@ export function mountScene(
     playScene: (_: string, stop: AbortSignal) =>
       playScene(workbench.workspace.path, id, stop, verdict),
   };
-  const player = new ScenePlayer({ ...workbench, cluster }, (action) =>
-    update(sceneReducer(state, action)),
-  );
+  const player = new ScenePlayer({ ...workbench, cluster }, (action) => {
+    update(sceneReducer(state, action));
+    if (action.type === 'scene-event' && action.event.kind === 'end' && action.event.symptom)
+      onSymptom?.(action.event.symptom);
+  });
   const actions = {
     back: () => update(stepScene(state, -1)),
     step: () => update(stepScene(state, 1)),

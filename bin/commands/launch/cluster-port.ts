@@ -11,6 +11,7 @@ import type { LearnerContext } from '../../../presenter/index.ts';
 import type { ClusterPort } from '../../tui/ports.ts';
 import { withOutdatedWarning } from '../cluster/outdated-cluster.ts';
 import { chooseOwnParts, clusterTarget } from '../own-parts.ts';
+import { findSymptom } from './find-symptom.ts';
 
 /** Gives the terminal UI access to the live cluster of the learner's workspace. */
 export function createClusterPort(context: Pick<LearnerContext, 'path'>): ClusterPort {
@@ -26,6 +27,8 @@ export function createClusterPort(context: Pick<LearnerContext, 'path'>): Cluste
       const { playScene } = await import('../scene/play.ts');
       yield* playScene(context.path, scene, signal);
     },
+    findSymptom: (exercise, nextStep, signal) =>
+      findSymptom({ root: context.path, exercise, nextStep }, signal),
     async start() {
       const own = (
         await chooseOwnParts(clusterTarget, readCatalog(courseRoot), {

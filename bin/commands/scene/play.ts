@@ -66,7 +66,7 @@ async function play(
   );
   const [failure] = failures;
   if (failure && !scene.references)
-    return (await playUnfinished(scene, root, signal, emit, failure.step)).at(-1)!;
+    return (await playUnfinished(scene, root, signal, emit, failure)).at(-1)!;
   if (failure || isWindows) return (await playPassed(scene, root, signal, emit)).at(-1)!;
   if (!(await findCluster(root))) {
     emit(words.startingEvent());

@@ -26,6 +26,8 @@ export type Action =
       readonly record: ResultRecord | null;
       readonly canUndo: boolean;
     }
+  /** The scene showed what goes wrong without the next step, or that no longer applies. */
+  | { readonly type: 'symptom-changed'; readonly exercise: string; readonly symptom: string | null }
   | { readonly type: 'outline-read'; readonly outline: Outline }
   /** The exercise's text was reloaded in another language. */
   | { readonly type: 'text-read'; readonly exercise: string; readonly text: ExerciseText }

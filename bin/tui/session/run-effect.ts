@@ -62,7 +62,10 @@ const effectHandlers: EffectHandlers = {
     loadHighlighter({ ports, dispatch });
   },
   'switch-language': (_, services) => switchLanguage(services),
-  watch: ({ exercise }, { gradings }) => gradings.watch(exercise),
+  watch: ({ exercise }, { gradings, symptoms }) => {
+    symptoms.follow(exercise);
+    gradings.watch(exercise);
+  },
   grade: ({ exercise }, { gradings }) => gradings.gradeNow(exercise),
   edit: (effect, services) => void openInEditor(effect, services),
   diff: ({ exercise, against }, { ports, dispatch }) => {
@@ -133,7 +136,7 @@ const effectHandlers: EffectHandlers = {
 
 /** Switches the language and reloads the open screens, which stay at the same paragraph. */
 async function switchLanguage(services: SessionServices): Promise<void> {
-  const { ports, dispatch, screens, previews } = services;
+  const { ports, dispatch, screens, previews, symptoms } = services;
   const message = await ports.language.switchToNext();
   dispatch({ type: 'outline-read', outline: ports.content.outline() });
   dispatch({ type: 'goals-read', goals: ports.content.goals() });
@@ -146,6 +149,7 @@ async function switchLanguage(services: SessionServices): Promise<void> {
       runEffect({ effect: 'refresh-versions', exercise: id }, services);
     }
   }
+  symptoms.replay();
   dispatch({ type: 'show-message', message });
 }
 

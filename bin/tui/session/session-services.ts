@@ -10,6 +10,7 @@ import type { Action } from './action.ts';
 import type { ClusterWatcher } from './cluster-watcher.ts';
 import type { GoalWatcher } from './goal-watcher.ts';
 import type { ProgressSaver } from './progress-saver.ts';
+import type { SymptomFinder } from './symptom-finder.ts';
 
 /** The terminal operations that a session needs. */
 export interface SessionTerminal {
@@ -29,6 +30,7 @@ export interface SessionServices {
   readonly saver: ProgressSaver;
   readonly simulations: SimulationRunner;
   readonly scenes: ScenePlayer;
+  readonly symptoms: SymptomFinder;
   readonly clusterWatcher: ClusterWatcher;
   readonly goals: GoalWatcher;
   readonly dispatch: (action: Action) => void;

@@ -30,6 +30,7 @@ import { runEffect } from './run-effect.ts';
 import type { SessionSettings } from './screen-context.ts';
 import type { SessionServices, SessionTerminal } from './session-services.ts';
 import { Store } from './store.ts';
+import { SymptomFinder } from './symptom-finder.ts';
 import { getWorkspaceNotices } from './workspace-notices.ts';
 
 /**
@@ -55,6 +56,7 @@ export class Session {
         runEffect({ effect: 'refresh-versions', exercise: action.exercise }, this.services);
       }
       this.services.scenes.handleAction(action);
+      this.services.symptoms.handleAction(action);
     };
     const saver = new ProgressSaver(ports, dispatch);
     this.services = {
@@ -72,6 +74,7 @@ export class Session {
         (challenge) => this.saveWin(challenge),
       ),
       scenes: new ScenePlayer(ports, dispatch),
+      symptoms: new SymptomFinder(ports, dispatch),
       clusterWatcher: new ClusterWatcher(ports, dispatch),
       openFirstScreen: () => {
         // Restored progress is a starting point, so it must not be announced as newly completed.
@@ -133,6 +136,7 @@ export class Session {
     this.services.gradings.stop();
     this.services.simulations.end();
     this.services.scenes.stop();
+    this.services.symptoms.stop();
     this.services.clusterWatcher.leave();
     this.services.goals.follow(null);
     this.stopped = true;

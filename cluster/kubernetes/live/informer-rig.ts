@@ -54,6 +54,7 @@ export function createInformerRig(file: ClusterParts['controllers/informer-workq
           events = [move.event];
           return informer.poll();
         }
+        if (move.do === 'poll') return informer.poll();
         if (move.do === 'join') {
           let isNew = true;
           informer.addEventHandler({ onAdd: (pod) => void (isNew && recordEvent('add', pod)) });

@@ -1,5 +1,6 @@
 import type { ConfigMap, RangeResponse, Stored, WatchEvent } from 'course/kit';
 import {
+  type Act,
   Board,
   type Call,
   formatEach,
@@ -49,16 +50,20 @@ export const scene: Scene = {
   listens: { [exercise]: [clusterCreate] },
   referenceName: msg('scene::the registry'),
   standalone: playStandalone,
+  before: { 3: { standalone: (stage) => playStandalone(stage, [reportWithUpdate]) } },
   play: async (stage) => (await playStandalone(stage)) ?? createInCluster(stage),
 };
 
-function playStandalone(stage: StandaloneStage): Promise<Mismatch | undefined> {
+function playStandalone(
+  stage: StandaloneStage,
+  lastActs: readonly Act[] = [updateStatus, watch],
+): Promise<Mismatch | undefined> {
   const parts = [
     { name: t('scene::client 1') },
     learnerPart(learnerPartName),
     { name: t(storedPartName), note: t('scene::nothing') },
   ];
-  return new Board(stage, exercise, parts).play([create, update, race, updateStatus, watch]);
+  return new Board(stage, exercise, parts).play([create, update, race, ...lastActs]);
 }
 
 async function create(board: Board): Promise<Mismatch | undefined> {
@@ -139,11 +144,26 @@ async function updateStatus(board: Board): Promise<Mismatch | undefined> {
     t('Step 3: A controller reports "ready 3". Its copy has a stale spec.'),
     'kubectl replace --subresource=status -f web.yaml',
   );
+  return reportStatus(board, 'updateStatus');
+}
+
+/** Without `updateStatus`, a controller's report takes the whole object back to its stale copy. */
+async function reportWithUpdate(board: Board): Promise<Mismatch | undefined> {
+  await board.stage.step(
+    t(
+      'A controller reports "ready 3". You have no updateStatus yet, so it calls update, and its copy has a stale spec.',
+    ),
+    'kubectl replace -f web.yaml',
+  );
+  return reportStatus(board, 'update');
+}
+
+function reportStatus(board: Board, method: Request['method']): Promise<Mismatch | undefined> {
   return send(board, {
     client: t('scene::controller'),
-    method: 'updateStatus',
+    method,
     body: createWeb(1, 'v1', { ready: 3 }),
-    rule: { step: 3, text: t('only the status to change') },
+    rule: { step: 3, text: t("a controller's status report to leave the spec alone") },
     expectedResponse: { version: 6 },
     expectedStored: createWeb(3, 'v2', { ready: 3 }),
   });

@@ -1,5 +1,5 @@
 import type { ObjectEvent } from 'course/kit';
-import { type InformerMove as Move, type Scene, type Stage, t } from '#scene';
+import { type Mismatch, type InformerMove as Move, type Scene, type Stage, t } from '#scene';
 import { exercise, MismatchError, Pipeline, replicas } from './scene/pipeline.ts';
 
 /**
@@ -12,21 +12,26 @@ import { exercise, MismatchError, Pipeline, replicas } from './scene/pipeline.ts
 export const scene: Scene = {
   listens: { [exercise]: [] },
   besideCluster: true,
-  async play(stage) {
-    const pipeline = new Pipeline(stage);
-    try {
-      for (const act of [initialList, watch, relist, queueKeys, processKeys]) {
-        await act(stage, pipeline);
-        await pipeline.settle();
-        pipeline.step++;
-      }
-    } catch (error) {
-      if (error instanceof MismatchError) return error.mismatch;
-      throw error;
-    }
-    return t('Every controller in your cluster now uses your cache and your queue.');
-  },
+  before: { 3: { play: (stage) => playActs(stage, [initialList, watch, loseEvent]) } },
+  play: (stage) => playActs(stage, [initialList, watch, relist, queueKeys, processKeys]),
 };
+
+type Act = (stage: Stage, pipeline: Pipeline) => Promise<void>;
+
+async function playActs(stage: Stage, acts: readonly Act[]): Promise<string | Mismatch> {
+  const pipeline = new Pipeline(stage);
+  try {
+    for (const act of acts) {
+      await act(stage, pipeline);
+      await pipeline.settle();
+      pipeline.step++;
+    }
+  } catch (error) {
+    if (error instanceof MismatchError) return error.mismatch;
+    throw error;
+  }
+  return t('Every controller in your cluster now uses your cache and your queue.');
+}
 
 /** Lists the existing Pods, then registers a second handler late. */
 async function initialList(stage: Stage, pipeline: Pipeline): Promise<void> {
@@ -70,6 +75,20 @@ async function watch(stage: Stage, pipeline: Pipeline): Promise<void> {
     { asked: '#apply(DELETED web-2)', arrow: ['apiserver', 'cache', 'DELETED web-2'] },
   );
   await replacePod(pipeline);
+}
+
+/** An informer that only watches never finds out about a deletion whose event was lost. */
+async function loseEvent(stage: Stage, pipeline: Pipeline): Promise<void> {
+  await stage.step(
+    t("The scene deletes web-3, but the event is lost. Your informer can't relist yet."),
+    'kubectl delete pod web-3',
+  );
+  await pipeline.delete('web-3');
+  await pipeline.run(
+    [{ do: 'poll' }],
+    { heard: [] },
+    { asked: 'poll()', arrow: ['apiserver', 'cache', t('scene::no events')] },
+  );
 }
 
 async function relist(stage: Stage, pipeline: Pipeline): Promise<void> {

@@ -74,7 +74,7 @@ async function replay(board: Board, watcher: Watcher): Promise<Mismatch | undefi
     'etcdctl watch a --rev=3',
   );
   await watcher.start({ startRevision: 3 });
-  const rule = { step: 2, text: t('every change to a from revision 3 on') };
+  const rule = { step: 2, text: t('every change to the key a from revision 3 on') };
   return watcher.drain(rule, ['3: a=w', '5: a=x', '6: a=y']);
 }
 

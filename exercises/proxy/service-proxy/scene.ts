@@ -25,8 +25,8 @@ import {
   t,
   webDeployment,
 } from '#scene';
+import { connectFromOutside, exercise, partLabel } from './scene/external-client.ts';
 
-const partLabel = msg('scene::your rules');
 const replicas = 4;
 const requests = 24;
 const podPort = 8080;
@@ -41,11 +41,13 @@ type Shares = Map<Target, number>;
 /**
  * Scales a Service from zero Pods to one and then four, and sends it requests through the learner's
  * iptables rules. The requests are only for show. The scene passes if tracing the rules shows that
- * they reject connections with no Pods and split them evenly among four.
+ * they reject connections with no Pods and split them evenly among four. Finally, a client
+ * connects from outside the cluster.
  */
 export const scene: Scene = {
-  listens: { 'proxy/service-proxy': ['iptablesRules'] },
+  listens: { [exercise]: ['iptablesRules'] },
   referenceName: msg('scene::the rules'),
+  before: { 6: { standalone: (stage) => connectFromOutside(stage, 'Cluster') } },
   async play(stage) {
     drawCounts(stage);
     await stage.step(t('The scene creates a Service with no Pods yet.'), createServiceCommand);
@@ -60,6 +62,7 @@ export const scene: Scene = {
     await sendRequests(stage, address);
     return (
       checkShares(withoutPods, withPods, pods) ??
+      (await connectFromOutside(stage, 'Local')) ??
       t('Your iptables rules now route Service traffic in your cluster.')
     );
   },

@@ -39,7 +39,7 @@ describeBrowser((kind, binary) => {
       root,
       signal,
       undefined,
-      failure?.step,
+      failure,
     );
     expect(events).toEqual(installed.map(sanitizeSceneEvent));
     return events;

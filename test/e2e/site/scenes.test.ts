@@ -4,11 +4,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { firstStepFiles } from '../../../cluster/scenes/testing/first-steps.ts';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { readHints } from '../../../exercises/index.ts';
 import { readReferenceSource } from '../../../grader/engine/testing/exercises.ts';
 import { courseRoot } from '../../../grader/index.ts';
-import { nightly } from '../../support/nightly.ts';
+import { nightly, nightlyUnless } from '../../support/nightly.ts';
 import { storeFiles } from './browser-storage.ts';
 import { finishCorePath } from './finish-core-path.ts';
 import { describeInBrowsers } from './in-browsers.ts';
@@ -51,6 +52,25 @@ describeInBrowsers((context) => {
     await visitor.click('#cluster a', 'Back to the task');
     await visitor.waitFor('Skip nodes that');
   });
+
+  for (const { id, nextStep, source, symptom } of firstStepFiles)
+    it(
+      `${id} shows a symptom above step ${nextStep}, until the next edit`,
+      nightlyUnless(id === 'apiserver/registry'),
+      async () => {
+        const visitor = await context.visit(
+          `symptom-${id.replace('/', '-')}`,
+          `workbench.html#${id}`,
+        );
+        await visitor.waitFor('Not started');
+        await visitor.paste(source);
+        await visitor.expectText('.symptom').toContain(symptom);
+        await visitor.expectText('.symptom + .next-step').toContain(`Step ${nextStep} of`);
+        expect(await visitor.listA11yViolations()).toEqual([]);
+        await visitor.insert('/* An edit */');
+        await visitor.expectText('.symptom').toBe('');
+      },
+    );
 
   it("step 1 is on screen, and so is a scene's explanation above a failure", nightly, async () => {
     const visitor = await context.visit('fold', 'workbench.html#etcd/watch');

@@ -15,6 +15,8 @@ export interface ClusterPane {
   update(record: ResultRecord): void;
   /** Says so if the picture comes from other code than the file has now. */
   markIfStale(): void;
+  /** Returns what went wrong in the scene for lack of the next step, unless the file has changed. */
+  getSymptom(): string | undefined;
 }
 
 interface PaneOptions {
@@ -22,6 +24,8 @@ interface PaneOptions {
   readonly isWatching: boolean;
   /** Returns the current text of the exercise's file. */
   readonly readSource: () => string;
+  /** Is called when `getSymptom` has news. */
+  readonly onSymptom: () => void;
   readonly signal: AbortSignal;
 }
 
@@ -33,7 +37,7 @@ type Run = (record: ResultRecord, isFirst: boolean) => void;
  */
 export function mountClusterPane(
   exercise: Exercise,
-  { isWatching, readSource, signal }: PaneOptions,
+  { isWatching, readSource, onSymptom, signal }: PaneOptions,
   workbench: Workbench,
 ): ClusterPane {
   const { id, hasScene, simulation } = exercise;
@@ -52,6 +56,7 @@ export function mountClusterPane(
   /** The code of a picture that's still being computed. */
   let pendingSource: string | undefined;
   let lastVerdict: string | undefined;
+  let symptom: string | undefined;
   const run = mount();
   return {
     update(record) {
@@ -62,6 +67,7 @@ export function mountClusterPane(
       markIfStale();
     },
     markIfStale,
+    getSymptom: () => (shownSource === readSource() ? symptom : undefined),
   };
 
   function markIfStale(): void {
@@ -83,8 +89,13 @@ export function mountClusterPane(
       };
     }
     if (hasScene) {
-      const scene = mountScene(host, id, workbench, signal);
+      const scene = mountScene(host, id, workbench, signal, (found) => {
+        // After a save in the meantime, the scene may have read either version.
+        if (shownSource === readSource()) symptom = found;
+        onSymptom();
+      });
       return (verdict, isFirst) => {
+        symptom = undefined;
         shownSource = readSource();
         // Nothing moves next to the brief until the learner has written something.
         scene.run({ autoplay: isWatching || !isFirst, verdict });

@@ -76,7 +76,7 @@ export class ExerciseView {
     this.state = createExerciseState(evaluateBySteps(saved, this.course), unsolved?.number);
     this.cluster = mountClusterPane(
       exercise,
-      { isWatching, readSource: () => this.readSource(), signal },
+      { isWatching, readSource: () => this.readSource(), onSymptom: () => this.render(), signal },
       workbench,
     );
   }
@@ -182,7 +182,8 @@ export class ExerciseView {
   private render(): void {
     const { state, exercise, text, storageRisk } = this;
     const step = getExerciseSteps(exercise)[state.stepNumber - 1];
-    const options = { ...this.course, exercise, text, storageRisk, step };
+    const symptom = this.cluster.getSymptom();
+    const options = { ...this.course, exercise, text, storageRisk, step, symptom };
     render(element('headline'), headlineMarkup(state, options));
     render(element('verdict'), verdictMarkup(state, options));
     const advice = state.hints && adviseAfterHints(exercise.id, text, state.hints, options);

@@ -44,12 +44,16 @@ export function verdictMarkup(state: ExerciseState, options: VerdictOptions): Ma
     : markup`${output}${record.problem && problemMarkup(record.problem, options)}${failuresMarkup(record, state, options)}${details}${unlocked}`;
 }
 
-function nextStepMarkup({ step, exercise }: VerdictOptions): Markup | null {
+function nextStepMarkup({ step, exercise, symptom }: VerdictOptions): Markup | null {
   if (!step) return null;
   const { number } = step;
   const title = translateStepTitle(step.title);
   const total = getExerciseSteps(exercise).length;
-  return markup`<p class="next-step"><b>${t('Step {number} of {total}: {title}', { number, total, title })}</b> ${actionButton('goToStep', msg('Go to the TODO'))}</p>`;
+  return markup`${symptom !== undefined && symptomMarkup(symptom, exercise.id)}<p class="next-step"><b>${t('Step {number} of {total}: {title}', { number, total, title })}</b> ${actionButton('goToStep', msg('Go to the TODO'))}</p>`;
+}
+
+function symptomMarkup(symptom: string, id: string): Markup {
+  return markup`<p class="symptom"><a href="#scene/${id}">${t('Now see what goes wrong without the next step:')}</a> <span class="fail">${symptom}</span></p>`;
 }
 
 /** Renders the first failure in full, unless its step is still to do, and the others collapsed. */

@@ -11,6 +11,8 @@ export interface VerdictOptions {
   readonly progress: Progress;
   /** The step to work on, or undefined if all pass. */
   readonly step: Step | undefined;
+  /** What goes wrong in the scene until that step is written. */
+  readonly symptom?: string | undefined;
   /** Explains that the browser may delete the workspace, if it may. */
   readonly storageRisk: string | null;
 }

@@ -69,8 +69,8 @@ function splitBrief(text: ExerciseText, title: string | undefined): (readonly Bl
 }
 
 export function verdictPage(state: ExerciseState, context: ScreenContext): FoldPage {
-  const { id, text, record, steps, folds, preview } = state;
-  return layOutVerdict(id, text, record, steps, folds, preview, context);
+  const { id, text, record, steps, folds, preview, symptom } = state;
+  return layOutVerdict(id, text, record, steps, folds, preview, symptom, context);
 }
 
 /** Offers the TypeScript primer, until the learner has read it or built a component without it. */
@@ -96,6 +96,7 @@ const layOutVerdict = memoizeLast(
     steps: ExerciseState['steps'],
     folds: FoldState,
     preview: ExerciseState['preview'],
+    symptom: string | null,
     context: ScreenContext,
   ): FoldPage => {
     const { outline, progress, screenReader, pathOf } = context;
@@ -119,6 +120,7 @@ const layOutVerdict = memoizeLast(
       groupsWithHints: new Set(text?.hints.map(({ group }) => group)),
       steps,
       preview,
+      symptom,
       watchMode: getWatchMode(id, context),
       screenReader,
       pathOf,

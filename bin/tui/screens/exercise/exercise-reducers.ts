@@ -56,6 +56,7 @@ export const exerciseReducers: Reducers<ExerciseState> = {
   },
   'text-read': (state, { text }) => ({ ...state, text }),
   'preview-ready': (state, { moment }) => ({ ...state, preview: moment }),
+  'symptom-changed': (state, { symptom }) => ({ ...state, symptom }),
   'versions-read': (state, { versions, selected }) =>
     state.overlay?.kind === 'versions'
       ? { ...state, overlay: { ...state.overlay, versions, selected, lines: null } }

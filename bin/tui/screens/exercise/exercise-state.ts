@@ -37,6 +37,8 @@ export interface ExerciseState {
    * Recomputed after each grading.
    */
   readonly preview: SimulationPreview | null;
+  /** What goes wrong in the scene until the next step is written. It's about the latest save. */
+  readonly symptom: string | null;
   /**
    * Becomes `slow` after a short delay. Until then, the previous verdict is shown unchanged to
    * avoid flicker.
@@ -131,6 +133,7 @@ export function createExerciseState(
     record,
     steps: [],
     preview: null,
+    symptom: null,
     grading: 'no',
     error: null,
     folds: initialFolds(record),

@@ -5,6 +5,7 @@ import { msg } from '../../../../text/messages.ts';
 export const messages = {
   watchHint: msg('(press w to watch it run)'),
   watchSoFar: msg('Press w to see what your code does so far.'),
+  watchSymptom: msg('Now see what goes wrong without the next step (press w):'),
   byWatchMode: {
     warmUp: {
       passMessage: msg('Your function works.'),

@@ -180,7 +180,12 @@ export class Pipeline {
         stale.length > 0
           ? t('your cache still has {items}', { items: joinItems(stale) })
           : t('your cache is missing {items}', { items: joinItems(missing) });
-      return { expected: t('a cache that matches the apiserver'), actual };
+      const expected = this.#deletedPod
+        ? t('a cache that matches the apiserver, where {pod} was deleted', {
+            pod: this.#deletedPod,
+          })
+        : t('a cache that matches the apiserver');
+      return { expected, actual };
     }
     if (hasMismatch(this.#rows.heard))
       return {

@@ -75,15 +75,18 @@ export function verdictEntries(
 const blankEntry: Fold = { id: null, lines: [[]] };
 
 function headerLines(record: ResultRecord, options: VerdictOptions): Line[] {
-  const { width, watchMode } = options;
+  const { width, watchMode, symptom } = options;
   const passed = record.status === 'passed';
   const next = getVerdictState(record) === 'waiting' ? nextText(record, options.steps) : null;
   const texts = [
     ...(passed ? [span(t(sceneMessages.byWatchMode[watchMode].passMessage))] : []),
     ...(passed && options.milestone ? [span(options.milestone, 'pass', 'strong')] : []),
     ...listAdvice(record).map((text) => span(messages.advice(text), 'strong')),
+    ...(next && symptom
+      ? [span(t(sceneMessages.watchSymptom), 'accent'), span(`✗ ${symptom}`, 'fail')]
+      : []),
     ...(next ? [span(next)] : []),
-    ...(next && suggestsWatchingEarly(record, options)
+    ...(next && !symptom && suggestsWatchingEarly(record, options)
       ? [span(t(sceneMessages.watchSoFar), 'accent')]
       : []),
   ];

@@ -29,6 +29,8 @@ export interface VerdictOptions {
   readonly steps: readonly EvaluatedStep[];
   /** The preview of the learner's code running, for exercises that have one. */
   readonly preview: SimulationPreview | null;
+  /** What goes wrong in the scene until the next step is written. */
+  readonly symptom?: string | null;
   /** Resolves a workspace file to an absolute path. */
   readonly pathOf: (file: string) => string;
 }
