@@ -18,6 +18,7 @@ import { experimentMarkup } from './experiment-markup.ts';
 
 const buttonLabels = {
   reset: msg('Reset'),
+  startOver: msg('Start over'),
   back: msg('simulation::Back'),
   play: msg('Play'),
   pause: msg('Pause'),
@@ -80,8 +81,12 @@ export function entryMarkup(state: SimulationState, index: number): Markup {
 export function endMarkup(state: SimulationState): Markup | false {
   const reason = isAtEnd(state) ? getEndReason(state) : null;
   if (reason === null) return false;
-  const isNarrated = getCurrentMoment(state)!.sentences.includes(reason);
-  return markup`<p class="simulation-note">${!isNarrated && `${reason} `}${t('You can go back, or reset to start over.')}</p>`;
+  const { sentences, challenge } = getCurrentMoment(state)!;
+  const isNarrated = sentences.includes(reason);
+  const advice = challenge
+    ? t('You can go back or start over.')
+    : t('You can go back, or reset to start over.');
+  return markup`<p class="simulation-note">${!isNarrated && `${reason} `}${advice}</p>`;
 }
 
 /** Buttons use `aria-disabled`, since a `disabled` one would lose the focus and ignore taps. */
@@ -101,7 +106,7 @@ export function controlsMarkup(state: SimulationState): Markup {
   // The challenge scrolls on a phone, so the keyboard has to reach it.
   return markup`<div class="simulation-challenge${challenge?.isWon ? ' won' : ''}"${challenge !== undefined && markup` tabindex="0"`} aria-live="polite">${challenge?.text ?? ''}</div>
 <div class="simulation-buttons">${[
-    button('reset', state.inputs.length > 0 || state.seed > 1),
+    button('reset', state.inputs.length > 0 || state.seed > 1, challenge ? 'startOver' : 'reset'),
     button('back', state.position > 0),
     button(state.running ? 'pause' : 'play', canAdvance),
     button('step', canAdvance, state.isStarting ? 'loading' : 'step'),
@@ -111,7 +116,9 @@ export function controlsMarkup(state: SimulationState): Markup {
     hasChoices &&
       markup`<button type="button" name="undo" aria-disabled="${String(findLastChoice(state) < 0)}">${t('simulation::Undo')}</button>`,
     speedMarkup(state),
+    // A challenge is the same in every run, and a new one would leave it.
     hasChoices &&
+      !challenge &&
       markup`<button type="button" name="newRun" title="${t('Start over with different random events')}" aria-disabled="${String(state.isStarting)}">${t('New run')}</button>`,
   ]}</div>
 ${choiceListMarkup(state, !state.isStarting && canChoose(state))}`;

@@ -50,6 +50,19 @@ describeInBrowsers((context) => {
     await visitor.expectText('#page h1').toBe('Raft challenge 3: Forget votes ✓ won');
   });
 
+  it("on a laptop, a challenge's narration is in view, and no button leaves it by surprise", async () => {
+    const visitor = await context.visit('laptop', 'workbench.html#challenge/blind');
+    await visitor.tab.resize(1280, 800);
+    await visitor.waitFor('Challenge 1: Voters now ignore');
+    await visitor.expectText('[name=newRun]').toBe('');
+    await choose(visitor, 'wait');
+    for (const part of ['now p', 'challenge', 'buttons'])
+      expect(await isInView(visitor, `.simulation-${part}`), part).toBe(true);
+    await visitor.click('[name=reset]', 'Start over');
+    await visitor.expectText('.simulation-now').toContain('Nothing fails unless');
+    await expectPage(visitor, '#challenge/blind', 'Raft challenge 1: Ignore logs');
+  });
+
   it('the heading and the address follow the challenge on screen', async () => {
     const visitor = await context.visit('follow', `workbench.html${simulationHash}`);
     await choose(visitor, 'blind');

@@ -34,6 +34,7 @@ it('opens a challenge from the map, and marks its win without changing anything 
   expect(map).toMatch(/○ Raft challenge 3: Forget votes +optional/);
   app.press('enter');
   await expect.poll(app.lastFrame).toContain('Challenge 3: A node now forgets');
+  expect(await app.pressSlowly('n')).toMatch(/Challenge 3: A node now forgets.*only one run/s);
 
   for (const id of ['hold-3', 'wait', 'cut-1', 'stop-2', 'start-2', 'wait']) {
     const count = simulation().moments.length;

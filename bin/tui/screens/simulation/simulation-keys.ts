@@ -91,7 +91,10 @@ export const simulationKeys: readonly SimulationKey[] = [
     description: msg('Restart with a new seed for a different run'),
     footer: ({ choiceCount, isChallenge }) =>
       choiceCount > 0 && !isChallenge ? { rank: 4, label: msg('key::new run') } : null,
-    disabledReason: ifNotReady,
+    disabledReason: (context) =>
+      context.isChallenge
+        ? t('A challenge has only one run. Press s to start it over.')
+        : ifNotReady(context),
     press: (state) => startRun(hideChoices(state), state.seed + 1, state.learnerParts),
   },
   {
