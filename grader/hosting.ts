@@ -21,6 +21,14 @@ export { checkGroups } from './engine/suite/check-groups.ts';
 export { describeLoadError } from './engine/suite/describe-load-error.ts';
 export { loadSuiteCode } from './engine/suite/suite-code.ts';
 export { createWorkMeter } from './engine/time/work-meter.ts';
+export {
+  type HoldCause,
+  type JudgeMessage,
+  type JudgeRequest,
+  type ProjectFiles,
+  type Verdict,
+  writableLink,
+} from './project/protocol.ts';
 export type { SandboxStrength } from './sandbox/command.ts';
 export {
   asOtherUser,
@@ -29,9 +37,19 @@ export {
   createSandboxEnv,
   createSandboxStdio,
   debugFd,
+  getIsolationFlags,
+  hasOldBubblewrap,
+  toMountArgs,
 } from './sandbox/command.ts';
-export { getPersistentUid, isRoot, nextSandboxUid } from './sandbox/host.ts';
+export {
+  getHardLimit,
+  getPersistentUid,
+  isRoot,
+  isWorldReadable,
+  nextSandboxUid,
+} from './sandbox/host.ts';
 export { killGroup } from './sandbox/kill-group.ts';
+export { getLibraryMounts } from './sandbox/libraries.ts';
 export { ProcessTree } from './sandbox/process-tree.ts';
 export { listProcessors } from './sandbox/processors.ts';
 export { getSandboxReport, suggestIsolation, suggestIsolationBriefly } from './sandbox/strength.ts';

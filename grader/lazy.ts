@@ -12,6 +12,11 @@ export const openSimulation = lazy(
   async () => (await import('./simulation/simulator.ts')).Simulator.open,
 );
 
+/** Runs a student's final project in bubblewrap, and returns its result or why it's held. */
+export const gradeProject = lazy(
+  async () => (await import('./project/grade-project.ts')).gradeProject,
+);
+
 /** Calls functions of a learner's file in a sandbox, or those of the reference solution. */
 export const callExports = lazy(async () => (await import('./calls/call-exports.ts')).callExports);
 

@@ -12,11 +12,13 @@ export const entryPoints = {
     'cluster-program': 'bin/cluster-program.ts',
     'symptom-program': 'bin/symptom-program.ts',
     'lane-process': 'classroom/grading/grading-process-main.ts',
+    'project-judge': 'cluster/goals/concierge/class/main.ts',
     'code-pages': 'classroom/tables/code-pages.ts',
   },
   sandboxes: {
     box: 'grader/boundary/sandbox.ts',
     'debug-box': 'grader/boundary/debug/sandbox.ts',
+    'project-launcher': 'cluster/goals/concierge/class/launcher.ts',
   },
   markingPage: { 'marking-page': 'classroom/marking/page/main.ts' },
   pod: { pod: 'cluster/runtime/shim/main.ts' },

@@ -157,6 +157,26 @@ export function switchToOldFlags(): void {
   isOldBubblewrap = true;
 }
 
+export function hasOldBubblewrap(): boolean {
+  return isOldBubblewrap;
+}
+
+/** Returns the flags that give a sandbox its own namespaces, and no privileges or environment. */
+export function getIsolationFlags(): string[] {
+  return [
+    '--unshare-all',
+    '--unshare-user',
+    '--cap-drop',
+    'ALL',
+    ...(isOldBubblewrap ? [] : ['--disable-userns']),
+    '--die-with-parent',
+    '--new-session',
+    '--clearenv',
+    '--hostname',
+    'box',
+  ];
+}
+
 /**
  * Wraps a command in bubblewrap: separate namespaces, no network, nothing writable, and nothing
  * readable except Node and its libraries.
@@ -168,16 +188,7 @@ export function buildBubblewrapCommand(
   const node = realpathSync(process.execPath);
   return [
     'bwrap',
-    '--unshare-all',
-    '--unshare-user',
-    '--cap-drop',
-    'ALL',
-    ...(isOldBubblewrap ? [] : ['--disable-userns']),
-    '--die-with-parent',
-    '--new-session',
-    '--clearenv',
-    '--hostname',
-    'box',
+    ...getIsolationFlags(),
     ...getLibraryMounts().flatMap(toMountArgs),
     '--ro-bind',
     node,
@@ -200,7 +211,7 @@ export function buildBubblewrapCommand(
   ];
 }
 
-function toMountArgs(folder: ReturnType<typeof getLibraryMounts>[number]): string[] {
+export function toMountArgs(folder: ReturnType<typeof getLibraryMounts>[number]): string[] {
   if ('bind' in folder) return ['--ro-bind', folder.bind, folder.bind];
   if ('link' in folder) return ['--symlink', folder.to, folder.link];
   return ['--tmpfs', folder.empty, '--remount-ro', folder.empty];

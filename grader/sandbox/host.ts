@@ -65,7 +65,12 @@ export function hasSetpriv(): boolean {
  * to be world-accessible. Root's home isn't.
  */
 export function isNodeWorldExecutable(): boolean {
-  for (let path = realpathSync(process.execPath); ; path = dirname(path)) {
+  return isWorldReadable(realpathSync(process.execPath));
+}
+
+/** Returns whether any user can reach and read a program or a directory, given its real path. */
+export function isWorldReadable(realPath: string): boolean {
+  for (let path = realPath; ; path = dirname(path)) {
     if ((statSync(path).mode & 0o005) !== 0o005) return false;
     if (path === dirname(path)) return true;
   }

@@ -2,14 +2,12 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Stored } from 'course/kit';
 import { t } from '../../../text/messages.ts';
-import type { Connection } from '../../join/read-kubeconfig.ts';
-import type { TiedProcess } from '../../real-apiserver/tied-process.ts';
 import { FairClock } from './clock.ts';
-import { startController } from './controller-process.ts';
+import type { Controller, ControllerHost } from './controller-process.ts';
 import type { Faults, Play } from './faults.ts';
 import { type Call, FaultProxy, type Outcome } from './proxy.ts';
 import type { Rule } from './rules.ts';
-import { type Look, Shop } from './shop.ts';
+import { type Look, Shop, type Upstream } from './shop.ts';
 import { Startup } from './startup.ts';
 import { Timeline } from './timeline.ts';
 
@@ -54,7 +52,7 @@ export class Judge {
   onPlayed = (): void => {};
   /** Everything that the controller has done so far. */
   readonly counts = { requests: 0, changes: 0, starts: 0 };
-  #process: TiedProcess | undefined;
+  #process: Controller | undefined;
   readonly #clock = new FairClock();
   /** Set from the controller's start until it's up. */
   #startup: Startup | undefined;
@@ -64,8 +62,8 @@ export class Judge {
   #failure: Error | undefined;
 
   constructor(
-    upstream: Connection,
-    private readonly dirs: { readonly dir: string; readonly tempDir: string },
+    upstream: Upstream,
+    private readonly host: ControllerHost,
     private readonly signal: AbortSignal,
   ) {
     this.shop = new Shop(upstream, signal);
@@ -88,7 +86,7 @@ export class Judge {
   start(): void {
     const kubeconfig = this.proxy.createKubeconfig();
     const onOutput = (text: string) => this.timeline.addOutput(text);
-    const started = startController({ ...this.dirs, kubeconfig, onOutput });
+    const started = this.host.start(kubeconfig, onOutput);
     this.#process = started;
     this.#clock.track(started.pid);
     this.#startup = new Startup(this.#clock.now());

@@ -1,17 +1,16 @@
 // Stands between the learner's controller and the apiserver. It never parses a request's body, so
 // it works for any client.
 import { randomUUID } from 'node:crypto';
-import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
-import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout } from 'node:timers/promises';
 import { ApiError, type Stored } from 'course/kit';
-import type { Connection } from '../../join/read-kubeconfig.ts';
 import { createSelfSigned } from '../../servers/certificates/self-signed.ts';
+import type { ControllerHost } from './controller-process.ts';
 import { shop } from './rules.ts';
+import type { Upstream } from './shop.ts';
 
 const host = '127.0.0.1';
 /** The ServiceAccount in folder/rbac.yaml. */
@@ -62,9 +61,10 @@ export class FaultProxy {
   #token: string | undefined;
   #turn: Promise<unknown> = Promise.resolve();
   #openRequests = 0;
+  #port = 0;
 
   constructor(
-    private readonly upstream: Connection,
+    private readonly upstream: Upstream,
     private readonly hooks: ProxyHooks,
   ) {
     this.#server = createServer(this.#tls, (request, response) => {
@@ -77,8 +77,8 @@ export class FaultProxy {
     return this.#watches.size > 0;
   }
 
-  async listen(): Promise<void> {
-    await once(this.#server.listen(0, host), 'listening');
+  async listen(controllerHost: ControllerHost): Promise<void> {
+    this.#port = await controllerHost.expose(this.#server);
   }
 
   close(): void {
@@ -90,7 +90,7 @@ export class FaultProxy {
   createKubeconfig(): string {
     this.#token = randomUUID();
     const name = 'concierge';
-    const server = `https://${host}:${(this.#server.address() as AddressInfo).port}`;
+    const server = `https://${host}:${this.#port}`;
     return JSON.stringify({
       apiVersion: 'v1',
       kind: 'Config',

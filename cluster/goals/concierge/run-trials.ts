@@ -4,22 +4,30 @@ import { join } from 'node:path';
 import { t } from '../../../text/messages.ts';
 import { readKubeconfig } from '../../join/read-kubeconfig.ts';
 import { finishKeys } from './actions.ts';
+import { type ControllerHost, createLocalHost } from './controller-process.ts';
 import type { Play } from './faults.ts';
 import { Judge, TrialFailure } from './judge.ts';
+import type { Upstream } from './shop.ts';
 import type { Trial } from './trial.ts';
 
 /** A sweep can take minutes, so it reports its progress this often. */
 const progressIntervalMs = 5000;
 
-export interface TrialOptions {
-  /** The admin's kubeconfig for a cluster that has the CRD, the permissions and the namespaces. */
-  readonly kubeconfig: string;
-  /** The learner's project. */
-  readonly dir: string;
+export interface JudgeOptions {
+  /** A cluster that has the CRD, the permissions and the namespaces. It's closed afterwards. */
+  readonly upstream: Upstream;
+  readonly host: ControllerHost;
   readonly signal: AbortSignal;
   readonly onProgress?: (text: string) => void;
   /** The play that the first trial begins with. */
   readonly firstPlay?: Play | undefined;
+}
+
+export interface TrialOptions extends Omit<JudgeOptions, 'upstream' | 'host'> {
+  /** The admin's kubeconfig for such a cluster. */
+  readonly kubeconfig: string;
+  /** The learner's project. */
+  readonly dir: string;
 }
 
 export interface TrialResult {
@@ -37,21 +45,31 @@ export interface TrialReport {
     readonly id: string;
     readonly text: string;
     readonly play?: Play | undefined;
+    /** How often the controller changed an object, in all the trials so far. */
+    readonly changes: number;
   };
 }
 
-/** Runs these trials in order, until one fails. The controller has ended when this resolves. */
+/** Judges a learner's project on their own computer. */
 export async function runTrials(
   trials: readonly Trial[],
-  { kubeconfig, dir, signal, onProgress, firstPlay }: TrialOptions,
+  { kubeconfig, dir, ...options }: TrialOptions,
 ): Promise<TrialReport> {
   using temp = mkdtempDisposableSync(join(tmpdir(), 'course-concierge-'));
-  const upstream = readKubeconfig(kubeconfig);
-  const judge = new Judge(upstream, { dir, tempDir: temp.path }, signal);
+  const host = createLocalHost(dir, temp.path);
+  return await judgeTrials(trials, { ...options, upstream: readKubeconfig(kubeconfig), host });
+}
+
+/** Runs these trials in order, until one fails. The controller has ended when this resolves. */
+export async function judgeTrials(
+  trials: readonly Trial[],
+  { upstream, host, signal, onProgress, firstPlay }: JudgeOptions,
+): Promise<TrialReport> {
+  const judge = new Judge(upstream, host, signal);
   const results: TrialResult[] = [];
   try {
     await judge.shop.clear();
-    await judge.proxy.listen();
+    await judge.proxy.listen(host);
     judge.start();
     for (const trial of trials) {
       onProgress?.(formatProgress(trials, results));
@@ -63,7 +81,8 @@ export async function runTrials(
       });
       if (result instanceof TrialFailure) {
         const text = explain(trial, result, judge);
-        return { results, failure: { id: trial.id, text, play: judge.play } };
+        const { changes } = judge.counts;
+        return { results, failure: { id: trial.id, text, play: judge.play, changes } };
       }
       results.push(result);
     }

@@ -14,6 +14,9 @@ import {
   type Violation,
 } from './rules.ts';
 
+/** An admin's connection to the cluster. */
+export type Upstream = Pick<Connection, 'forward' | 'close'>;
+
 export const keysPath = `/apis/concierge.example/v1/namespaces/${shop}/keys`;
 const namePrefix = 'door-';
 
@@ -35,7 +38,7 @@ export class Shop {
   #serial = 0;
 
   constructor(
-    private readonly upstream: Connection,
+    private readonly upstream: Upstream,
     private readonly signal: AbortSignal,
   ) {}
 
