@@ -42,6 +42,7 @@ export default {
     'web/scenes/{core-code,core-process,hosting}.ts',
     'grader/engine/testing/*.ts',
     'cluster/runtime/testing/doomed-daemon.ts',
+    'cluster/goals/concierge/class/testing/doomed-grader.ts',
   ],
   project: ['**/*.{ts,tsx}', 'web/**/*.cjs', '{bench,scripts,test}/**/*.mjs', '*.mjs'],
   ignoreExportsUsedInFile: true,

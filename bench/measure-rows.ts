@@ -16,7 +16,7 @@ import { copyWithoutTypeScript, installCourse } from './installed-course.ts';
 import { benchList } from './list-rows.ts';
 import { timeRuns } from './measure.ts';
 import type { BenchOptions, RowGroup } from './options.ts';
-import { benchProject } from './project-rows.ts';
+import { benchClassProject, benchProject } from './project-rows.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
 import type { Row } from './row.ts';
 import { benchSaves } from './save-rows.ts';
@@ -54,6 +54,7 @@ const benchmarks: Record<RowGroup, Benchmark> = {
   images: () => benchImages(installed.program, folder),
   flood: benchFlood,
   project: () => benchProject(installed.program, folder),
+  'class-project': () => benchClassProject(folder),
   install: () => benchInstall(installed),
 };
 for await (const row of await benchmarks[group as RowGroup]()) process.send!({ row });

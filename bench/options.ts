@@ -19,6 +19,7 @@ export const rowGroups = {
   images: 'real images: loading vs. podman load, Pod startup, memory and disk',
   flood: 'quiet clients and leases in a flood of lists vs. a first-come queue',
   project: "checking the final project's model solution vs. loading its client library",
+  'class-project': 'grading that solution for a class, in a sandbox, vs. loading its client',
   install: 'size and package count of a production install',
 } as const;
 

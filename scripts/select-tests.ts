@@ -62,6 +62,7 @@ export const testsByFolder: Readonly<Record<string, readonly string[]>> = {
   'cluster/servers/': ['test/e2e/clients/'],
   'docs/': ['test/docs.'],
   'grader/boundary/': ['grader/engine/'],
+  'grader/project/': ['cluster/goals/concierge/class/'],
   'grader/sandbox/': ['grader/boundary/threats.'],
   'learner/': ['bin/status.', 'test/e2e/released/stored-workspaces.'],
   'lessons/': ['content/'],

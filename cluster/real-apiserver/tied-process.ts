@@ -1,14 +1,20 @@
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { closeSync, openSync } from 'node:fs';
 import type { Socket } from 'node:net';
-import { killTree } from '../runtime/shim/send-signal.ts';
+import { killTree, tokenVariable } from '../runtime/shim/send-signal.ts';
 
 /**
  * Kills the whole process group when file descriptor 3 closes. The OS closes it even if this process
- * is killed and can't clean up.
+ * is killed and can't clean up. A daemon has left the group, but it still has the token.
  */
-const script = `"$@" 3<&- & program=$!
-{ read -r _ <&3; kill -9 0; } >/dev/null 2>&1 &
+const script = `token=$1; shift
+${tokenVariable}=$token "$@" 3<&- & program=$!
+{
+  read -r _ <&3
+  kill -9 $(grep -lsF "${tokenVariable}=$token" /proc/[0-9]*/environ | cut -d/ -f3)
+  kill -9 0
+} >/dev/null 2>&1 &
 wait $program 2>/dev/null`;
 
 /** A child process that can't outlive this one, and whose own children can't outlive it. */
@@ -26,7 +32,7 @@ export class TiedProcess {
     options: Pick<SpawnOptions, 'cwd' | 'env'> = {},
   ) {
     const output = typeof log === 'string' ? openSync(log, 'w', 0o600) : 'pipe';
-    const child = spawn('/bin/sh', ['-c', script, 'sh', program, ...args], {
+    const child = spawn('/bin/sh', ['-c', script, 'sh', randomUUID(), program, ...args], {
       // By default, omit the user's environment, so that the program doesn't use a proxy.
       env: { PATH: process.env.PATH },
       ...options,

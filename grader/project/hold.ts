@@ -45,19 +45,22 @@ function explain(
   switch (reason) {
     case 'no-sandbox':
       return [
-        "A project only runs in bubblewrap, which doesn't work here. Mark it by hand, or grade again once it does.",
+        "A project only runs in bubblewrap, which doesn't work here.",
+        'Mark it by hand, or grade again once the sandbox works.',
         detail,
       ];
     case 'missing-package':
       return [
-        `The project may need a program or a package that's missing here: ${detail}`,
+        "The project may need a program or a package that's missing here.",
+        detail,
         `Install programs under /usr, and packages in ${packagesDir}. Then grade again, or mark it by hand.`,
         'For TypeScript, run this there:  npm init -y && npm install @kubernetes/client-node',
         'For Python:  /usr/bin/python3 -m venv --clear .venv && .venv/bin/pip install kubernetes',
       ];
     case 'unrepeatable':
       return [
-        `The project failed the trial “${detail}”, but passed when it was repeated. Read the failure, and mark it by hand.`,
+        `The project failed the trial “${detail}”, but passed when it was repeated.`,
+        'Read the failure, and mark the project by hand.',
       ];
     case 'judge-failed':
       return [`The judge failed: ${detail}`, 'Grade again, or mark the project by hand.'];

@@ -1,10 +1,8 @@
-import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import type { AddressInfo, Server } from 'node:net';
 import { join } from 'node:path';
 import { TiedProcess } from '../../real-apiserver/tied-process.ts';
-import { killByToken, tokenVariable } from '../../runtime/shim/send-signal.ts';
 
 /** One start of the learner's `run`. */
 export type Controller = Pick<TiedProcess, 'pid' | 'ended' | 'stop'>;
@@ -43,10 +41,8 @@ function startController(
   const path = join(tempDir, `kubeconfig-${++starts}`);
   writeFileSync(path, kubeconfig, { mode: 0o600 });
   const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('KUBERNETES_'));
-  const token = randomUUID();
   const env = {
     ...Object.fromEntries(inherited),
-    [tokenVariable]: token,
     KUBECONFIG: path,
     // kubectl would keep a cache for each port in the learner's home directory.
     KUBECACHEDIR: join(tempDir, 'cache'),
@@ -55,8 +51,5 @@ function startController(
     // Otherwise Python's output would still be in its buffer when it's killed.
     PYTHONUNBUFFERED: '1',
   };
-  const controller = new TiedProcess('./run', [], onOutput, { cwd: dir, env });
-  // A daemon has left both the process group and the tree, but it still has the token.
-  void controller.ended.then(() => killByToken(token));
-  return controller;
+  return new TiedProcess('./run', [], onOutput, { cwd: dir, env });
 }

@@ -7,8 +7,9 @@ import { course } from '../../../bin/testing/course-process.ts';
 import { shop } from '../../../cluster/goals/concierge/rules.ts';
 import { trials } from '../../../cluster/goals/concierge/trials.ts';
 import { getThrowawayCluster } from '../../../cluster/index.ts';
-import { courseVersion } from '../../../grader/index.ts';
+import { builtFile, courseVersion } from '../../../grader/index.ts';
 import { findWorkspace, markGoalReached, openProgress } from '../../../learner/index.ts';
+import { createCleanEnvironment } from '../../support/clean-environment.ts';
 import { hasExited } from '../../support/live-workspace.ts';
 import { nightly } from '../../support/nightly.ts';
 import { writeController } from './project.ts';
@@ -79,6 +80,21 @@ it.runIf(process.platform === 'linux')("ends the controller's children too", asy
   const pids = readFileSync(join(dir, 'children'), 'utf8').trim().split('\n').map(Number);
   await expect.poll(() => pids.map(hasExited)).toEqual([true, true, true]);
   expect(hasExited(bystander.pid!)).toBe(false);
+});
+
+it.runIf(process.platform === 'linux')("ends the controller's daemon if it's killed", async () => {
+  const path = join(dir, 'daemon');
+  writeFileSync(run, "#!/bin/sh\n(setsid sh -c 'echo $$ > daemon; exec sleep 600' &)\nsleep 600");
+  const args = [builtFile('course.js'), 'cluster', 'goal', 'concierge', '--check'];
+  const check = spawn(process.execPath, args, {
+    cwd: workspace,
+    env: createCleanEnvironment(),
+    stdio: 'ignore',
+  });
+  onTestFinished(() => void check.kill());
+  await expect.poll(() => readFileSync(path, 'utf8'), { timeout: 200_000 }).toMatch(/\d\n/);
+  check.kill('SIGKILL');
+  await expect.poll(() => hasExited(Number(readFileSync(path, 'utf8')))).toBe(true);
 });
 
 it('begins with the trial that failed last time', () => {

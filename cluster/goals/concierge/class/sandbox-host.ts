@@ -14,6 +14,7 @@ const port = 6443;
 /** What Node, Python and shells print about a missing package or program. */
 const missingPattern =
   /^.{0,200}(?:Cannot find (?:package|module) '[^./]|No module named |\d: \S{1,200}: (?:command )?not found).{0,200}/m;
+const maxLineLength = 600;
 
 interface HostOptions {
   readonly command: readonly string[];
@@ -31,6 +32,7 @@ export class SandboxHost implements ControllerHost {
   readonly #files: ProjectFiles;
   #proxy: Server | undefined;
   #outputLength = 0;
+  #unfinishedLine = '';
 
   constructor(private readonly options: HostOptions) {
     this.#files = new Map([['crd.yaml', Buffer.from(readOriginal('crd.yaml'))], ...options.files]);
@@ -93,7 +95,11 @@ export class SandboxHost implements ControllerHost {
   }
 
   #inspect(output: string): void {
-    this.missingDependency ??= missingPattern.exec(output)?.[0];
+    // A shell writes its message in pieces, so only whole lines are searched.
+    const text = this.#unfinishedLine + output;
+    const end = text.lastIndexOf('\n') + 1;
+    this.#unfinishedLine = text.slice(end).slice(-maxLineLength);
+    this.missingDependency ??= missingPattern.exec(text.slice(0, end))?.[0];
     this.#outputLength += output.length;
     if (this.#outputLength > this.options.outputMiB * 2 ** 20)
       this.options.onHold({ reason: 'over-limit', limit: 'outputMiB' });
