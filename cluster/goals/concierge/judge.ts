@@ -234,8 +234,9 @@ export class Judge {
     // A write without an effect is as routine as a read.
     if (!hadFailed && this.#isAboutTrial(call) && (hasChanged || outcome.code >= 300))
       this.timeline.addCall(call, outcome, secrets ? this.shop.describeSecrets() : undefined);
-    if (!hasChanged || this.#failure) return true;
+    if (!hasChanged) return true;
     this.counts.changes++;
+    if (this.#failure) return true;
     this.#markProgress();
     return this.faults.after?.() ?? true;
   }

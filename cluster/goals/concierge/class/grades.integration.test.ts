@@ -38,6 +38,12 @@ describe.runIf(canGrade)('gradeProject', () => {
     expect(progress).toContain('Stage 2 of 3. Trial 1 of 6: a crash …');
   });
 
+  it('fails a project whose first change breaks a rule', async () => {
+    const { record, hold } = await grade(failAt('door-1'));
+    expect(hold).toBeUndefined();
+    expect(record).toMatchObject({ status: 'failed', points: 0 });
+  });
+
   it('holds a failure that does not repeat', async () => {
     // On its own, the second trial only has two Keys.
     const { record, hold } = await grade(failAt('door-3'));
