@@ -2,7 +2,7 @@ import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process'
 import { randomUUID } from 'node:crypto';
 import { closeSync, openSync } from 'node:fs';
 import type { Socket } from 'node:net';
-import { killTree, tokenVariable } from '../runtime/shim/send-signal.ts';
+import { killByToken, killTree, tokenVariable } from '../runtime/shim/send-signal.ts';
 
 /**
  * Kills the whole process group when file descriptor 3 closes. The OS closes it even if this process
@@ -32,7 +32,8 @@ export class TiedProcess {
     options: Pick<SpawnOptions, 'cwd' | 'env'> = {},
   ) {
     const output = typeof log === 'string' ? openSync(log, 'w', 0o600) : 'pipe';
-    const child = spawn('/bin/sh', ['-c', script, 'sh', randomUUID(), program, ...args], {
+    const token = randomUUID();
+    const child = spawn('/bin/sh', ['-c', script, 'sh', token, program, ...args], {
       // By default, omit the user's environment, so that the program doesn't use a proxy.
       env: { PATH: process.env.PATH },
       ...options,
@@ -51,6 +52,8 @@ export class TiedProcess {
     ).finally(() => {
       this.#hasEnded = true;
       child.stdio[3]?.destroy();
+      // `stop` also kills the shell that would do this.
+      killByToken(token);
     });
   }
 
