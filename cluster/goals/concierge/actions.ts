@@ -70,6 +70,14 @@ export function changeSecret(
   return judge.proxy.inTurn(() => judge.write(text, patch ? 'PATCH' : 'DELETE', path, patch));
 }
 
+/** Every step waits for a Key's event, so those can't be as late. */
+const eventDelaysMs = { secrets: 1500, keys: 300 };
+
+export function delayEvents(judge: Judge, resource: keyof typeof eventDelaysMs): void {
+  judge.proxy.watchDelaysMs = { [resource]: eventDelaysMs[resource] };
+  judge.inject(t('The course delays the events of any watch on {resource}.', { resource }));
+}
+
 export function killController(judge: Judge): void {
   void judge.stop();
   judge.inject(t('The course kills your controller.'));

@@ -1,7 +1,7 @@
 // The trials that sweep. Many different mistakes fail each of them, so most of their hints are only
 // for one broken rule.
 import { msg, t } from '../../../text/messages.ts';
-import { killController, writeDeletion, writeHolder } from './actions.ts';
+import { delayEvents, killController, writeDeletion, writeHolder } from './actions.ts';
 import type { Judge } from './judge.ts';
 import type { TrackedKey } from './rules.ts';
 import { type Fault, sweep } from './sweep.ts';
@@ -132,6 +132,24 @@ export const raceTrials: readonly Trial[] = [
     run: sweepWith({ moments: ['request'], steps: stepsBeforeDeletion, inject: writeDeletion }),
   },
 ];
+
+/** A cache that has only some of a pass's writes looks complete, unlike one that has none. */
+export const staleCacheTrial: Trial = {
+  id: 'sweep-stale-cache',
+  stage: 2,
+  title: msg('a watch falls behind, and then the Key moves'),
+  hint: msg(
+    "A cache can have one of your writes and lack the next. Ask the apiserver before a step that you can't undo.",
+  ),
+  lesson: 'controllers/client-libraries',
+  run: sweepWith({
+    moments: ['request'],
+    steps: stepsBeforeDeletion,
+    matches: ({ resource, isRead }) => resource === 'secrets' && !isRead,
+    inject: (judge) => delayEvents(judge, 'secrets'),
+    afterStep: moveAside,
+  }),
+};
 
 function sweepWith(fault: Fault): Trial['run'] {
   return (judge, first) => sweep(judge, fault, first);

@@ -70,7 +70,7 @@ function formatReport(results: readonly TrialResult[]): string {
     ...(results.some(({ outcome }) => outcome === 'skipped') ? [describeSkip()] : []),
     `## ${t("What wasn't tested")}`,
     t(
-      "It never ran twice at once, so it may need leader election. It had at most two Keys, in one namespace, and no one else's Secret had a Key's name. It also has no container image yet.",
+      "It never ran twice at once, so it may need leader election. It had at most two Keys, in one namespace, and no one else's Secret had a Key's name. Nobody removed a Secret's labels. It also has no container image yet.",
     ),
   ];
   return `${paragraphs.join('\n\n')}\n`;

@@ -11,6 +11,7 @@ import {
 } from './actions.ts';
 import type { Faults, Play } from './faults.ts';
 import type { Judge } from './judge.ts';
+import type { Call } from './proxy.ts';
 import type { TrackedKey } from './rules.ts';
 
 const steps = {
@@ -27,12 +28,16 @@ export interface Fault {
   readonly moments: readonly Moment[];
   /** The default is all of them. */
   readonly steps?: readonly Step[];
+  /** Limits the moment `request` to some requests. */
+  matches?(call: Call): boolean;
   /** Has the proxy's turn. */
   inject?(judge: Judge, key: TrackedKey): void | Promise<void>;
   /** Whether the controller gets an error in place of that request's response. */
   readonly failsRequest?: boolean;
   /** Changes the Key after `inject` has killed the controller. Has the proxy's turn. */
   whileDown?(judge: Judge, key: TrackedKey): Promise<void>;
+  /** Changes the Key once the step is finished, while the fault lasts. Has the proxy's turn. */
+  afterStep?(judge: Judge, key: TrackedKey): Promise<void>;
 }
 
 /** Ends the sweep for a controller that never repeats itself. The model solution has about six. */
@@ -76,12 +81,16 @@ async function play(
   await judge.proxy.inTurn(async () => {
     await reach('start');
     await steps[step](judge, key);
-    judge.faults = findPoints(judge, key, reach);
+    judge.faults = findPoints(judge, key, fault, reach);
   });
   await judge.settle(() => !judge.isRunning);
   if (!judge.isRunning) {
     await judge.proxy.inTurn(async () => fault.whileDown?.(judge, key));
     restartController(judge);
+    await judge.settle();
+  }
+  if (injectedAt && fault.afterStep) {
+    await judge.proxy.inTurn(() => fault.afterStep!(judge, key));
     await judge.settle();
   }
   // There was no work left to wait for, but the controller's reaction may still break a rule.
@@ -110,13 +119,15 @@ async function prepareStep(judge: Judge, step: Step): Promise<TrackedKey> {
 function findPoints(
   judge: Judge,
   key: TrackedKey,
+  fault: Fault,
   reach: (moment: Moment, place: string) => Promise<boolean>,
 ): Faults {
   let changes = 0;
   const requests = new Set<string>();
   return {
-    before({ verb, resource, target }) {
-      if (!judge.shop.findUnfinished()) return true;
+    before(call) {
+      if (!judge.shop.findUnfinished() || fault.matches?.(call) === false) return true;
+      const { verb, resource, target } = call;
       const request = `${verb} ${resource} ${target.replace(key.name, '*')}`;
       const place = `${changes}.${requests.size} ${request}`;
       requests.add(request);

@@ -4,6 +4,7 @@ import {
   annotateKey,
   changeSecret,
   createKey,
+  delayEvents,
   deleteKey,
   finishKeys,
   moveKey,
@@ -11,7 +12,7 @@ import {
   prepareKey,
   setFinalizer,
 } from './actions.ts';
-import { raceTrials, survivalTrials } from './fault-trials.ts';
+import { raceTrials, staleCacheTrial, survivalTrials } from './fault-trials.ts';
 import type { Judge } from './judge.ts';
 import { type TrackedKey, tamperedCode } from './rules.ts';
 import type { Trial } from './trial.ts';
@@ -159,15 +160,14 @@ export const trials: readonly Trial[] = [
     ),
     lesson: 'controllers/client-libraries',
     async run(judge) {
-      // Every step waits for a Key's event, so those can't be as late.
-      for (const [resource, delayMs] of Object.entries({ secrets: 1500, keys: 300 })) {
+      for (const resource of ['secrets', 'keys'] as const) {
         await finishKeys(judge);
-        judge.proxy.watchDelaysMs = { [resource]: delayMs };
-        judge.inject(t('The course delays the events of any watch on {resource}.', { resource }));
+        delayEvents(judge, resource);
         await playLife(judge);
       }
     },
   },
+  staleCacheTrial,
   {
     id: 'reused-name',
     stage: 2,

@@ -250,6 +250,16 @@ export const variants: readonly Variant[] = [
     ],
   },
   {
+    name: 'only-asks-the-apiserver-before-a-deletion',
+    trial: 'sweep-stale-cache',
+    edits: [
+      [
+        'const secrets = await listSecrets(key);',
+        'const secrets = deletionTimestamp ? await listSecrets(key) : secretInformer.list().filter((each) => each.metadata.name === key.metadata.name);',
+      ],
+    ],
+  },
+  {
     name: 'compares-owners-by-name',
     trial: 'reused-name',
     edits: [['ownerReferences?.[0]?.uid !== uid', 'ownerReferences?.[0]?.name !== name']],
