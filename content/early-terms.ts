@@ -72,7 +72,7 @@ export function findEarlyTerms(texts: readonly CourseText[], glossary: Glossary)
 /** Capitalized terms match case-sensitively, because a Service isn't just any service. */
 function createTermPattern(term: string): RegExp {
   const isName = /^[A-Z]/.test(term);
-  const escaped = term.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/y$/, '(?:y|ies)');
+  const escaped = RegExp.escape(term).replace(/y$/, '(?:y|ies)');
   return new RegExp(`\\b${escaped}(?:s|es)?\\b`, isName ? '' : 'i');
 }
 

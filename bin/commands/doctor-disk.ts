@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { syncMirror, type Workspace } from '../../learner/index.ts';
@@ -42,12 +42,8 @@ export function checkMirror({ dir }: Workspace): DoctorFinding {
 /** Returns why a file of some size can't be written in `dir`, or undefined if it can. */
 function findWriteError(dir: string): Error | undefined {
   try {
-    const folder = mkdtempSync(join(dir, 'course-doctor-'));
-    try {
-      writeFileSync(join(folder, 'probe'), 'x'.repeat(100_000));
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
+    using folder = mkdtempDisposableSync(join(dir, 'course-doctor-'));
+    writeFileSync(join(folder.path, 'probe'), 'x'.repeat(100_000));
     return undefined;
   } catch (error) {
     return error as Error;

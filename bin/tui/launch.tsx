@@ -36,7 +36,7 @@ async function runUntilExit(ports: Ports, signal: AbortSignal): Promise<ExitSumm
   const screenReader = isScreenReader(env);
   const reducedMotion = screenReader || (env.REDUCED_MOTION ?? '0') !== '0';
   const mouse = !screenReader && env.COURSE_MOUSE !== '0';
-  const exit = new ExitLatch();
+  const exit = Promise.withResolvers<ExitSummary['reason']>();
   signal.addEventListener('abort', () => exit.resolve(signal.reason));
   const crash = (error: Error) => {
     ports.log.write(error.stack ?? String(error));
@@ -63,21 +63,13 @@ async function runUntilExit(ports: Ports, signal: AbortSignal): Promise<ExitSumm
   const removeListeners = addProcessListeners(terminal, session, crash);
   terminal.openInForeground(session).catch(crash);
   session.start();
-  const reason = await exit.reason;
+  const reason = await exit.promise;
   session.close();
   await terminal.closeAfterReply();
   removeListeners();
   restoreConsole();
   stdin.pause();
   return { reason, lastVerdict: session.current().lastVerdict, logPath: ports.log.path };
-}
-
-/** Resolves with the first exit reason that is reported. */
-class ExitLatch {
-  resolve!: (reason: ExitSummary['reason']) => void;
-  readonly reason = new Promise<ExitSummary['reason']>((resolve) => {
-    this.resolve = resolve;
-  });
 }
 
 /** Handles resizes, `fg` and uncaught errors. Returns a function that removes the listeners. */

@@ -93,8 +93,7 @@ const anonymousOwner = '\0';
 export class Grader {
   private lastVerdictAt = Number.NEGATIVE_INFINITY;
   private queue: Promise<unknown> = Promise.resolve();
-  private closed = false;
-  private running: AbortController | undefined;
+  private readonly closing = new AbortController();
 
   private constructor(private readonly runner: SuiteRunner) {}
 
@@ -115,32 +114,23 @@ export class Grader {
 
   /** Prepares for the next grading. Call it while idle. */
   warmUp(): void {
-    if (!this.closed) this.runner.warmUp();
+    if (!this.closing.signal.aborted) this.runner.warmUp();
   }
 
   /**
    * Cancels any running grading and stops the thread and all sandboxes. Resolves once they're gone.
    */
   async close(): Promise<void> {
-    this.closed = true;
-    this.running?.abort();
+    this.closing.abort();
     await this.queue;
     await this.runner.close();
   }
 
   /** Grades with a signal that both the caller's signal and `close` can abort. */
   private async gradeCancellable(request: GradeRequest): Promise<ResultRecord> {
-    if (this.closed || request.signal?.aborted) throw new GradingCancelled();
-    const running = new AbortController();
-    const abort = () => running.abort();
-    request.signal?.addEventListener('abort', abort, { once: true });
-    this.running = running;
-    try {
-      return await this.gradeNow({ ...request, signal: running.signal });
-    } finally {
-      this.running = undefined;
-      request.signal?.removeEventListener('abort', abort);
-    }
+    const signal = AbortSignal.any([this.closing.signal, request.signal ?? []].flat());
+    if (signal.aborted) throw new GradingCancelled();
+    return this.gradeNow({ ...request, signal });
   }
 
   private async gradeNow(request: GradeRequest & { signal: AbortSignal }): Promise<ResultRecord> {

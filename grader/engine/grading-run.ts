@@ -51,7 +51,7 @@ export class GradingRun implements ThreadHost {
   private isStopped = false;
   private sandboxReusable = false;
   private watchdog: Watchdog | undefined;
-  private finish: (outcome: FinishedRun) => void = () => {};
+  private readonly finished = Promise.withResolvers<FinishedRun>();
 
   constructor(
     private readonly thread: SuiteThread,
@@ -70,17 +70,15 @@ export class GradingRun implements ThreadHost {
       this.isStopped = true;
       this.sandbox.kill();
       graceTimer = setTimeout(
-        () => this.finish({ internalError: 'the suite could not be stopped' }),
+        () => this.finished.resolve({ internalError: 'the suite could not be stopped' }),
         cancelGraceMs,
       );
     };
     signal.addEventListener('abort', cancel, { once: true });
     const limits = { test: command.timeLimitMs, wallClockFactor: this.options.wallClockFactor };
     this.watchdog = new Watchdog(this.thread.status, limits, (kind) => this.handleTimeout(kind));
-    const outcome = await new Promise<FinishedRun>((resolve) => {
-      this.finish = resolve;
-      this.thread.startCommand(command, this);
-    });
+    this.thread.startCommand(command, this);
+    const outcome = await this.finished.promise;
     this.watchdog.stop();
     clearTimeout(graceTimer);
     signal.removeEventListener('abort', cancel);
@@ -110,10 +108,10 @@ export class GradingRun implements ThreadHost {
       case 'done':
         this.sandboxReusable = event.sandboxReusable;
         if (event.run.sandboxesLost > 0) this.sandbox.recordLoss();
-        this.finish({ run: event.run });
+        this.finished.resolve({ run: event.run });
         break;
       case 'error':
-        this.finish({ internalError: event.message, suiteStack: event.suiteStack });
+        this.finished.resolve({ internalError: event.message, suiteStack: event.suiteStack });
         break;
     }
   }
@@ -146,7 +144,7 @@ export class GradingRun implements ThreadHost {
   }
 
   private handleTimeout(kind: TimeoutKind): void {
-    if (kind === 'stuck') this.finish({ internalError: 'the suite never finished' });
+    if (kind === 'stuck') this.finished.resolve({ internalError: 'the suite never finished' });
     else if (kind === 'starved') this.sandbox.kill({ reason: 'starved', detail: '' });
     else this.sandbox.stop({ reason: 'timed-out', detail: '' });
   }

@@ -37,7 +37,7 @@ export function searchKit(kit: KitTypes, query: string): string[] {
   const byName = types
     .filter(({ name }) => name.toLowerCase().includes(needle))
     .sort((a, b) => a.name.length - b.name.length);
-  const memberPattern = new RegExp(`^ +(readonly )?${needle.replace(/\W/g, '\\$&')}[?:(<]`, 'im');
+  const memberPattern = new RegExp(`^ +(readonly )?${RegExp.escape(needle)}[?:(<]`, 'im');
   const byMember = types.filter(({ declaration }) => memberPattern.test(declaration));
   return [...new Set([...byName, ...byMember].map(({ name }) => name))];
 }

@@ -33,14 +33,9 @@ function toSearchPattern(query: string): RegExp {
   const source = characters.map((character, index) => {
     const allowsGap =
       hasWideScript(character + (characters[index + 1] ?? '')) && index < characters.length - 1;
-    return escapeRegExp(foldWidth(character)) + (allowsGap ? '[ `]*' : '');
+    return RegExp.escape(foldWidth(character)) + (allowsGap ? '[ `]*' : '');
   });
   return new RegExp(source.join(''), 'giu');
-}
-
-/** Returns a pattern that matches the text literally. */
-export function escapeRegExp(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }
 
 /**

@@ -1,5 +1,4 @@
 import { foldForSearch, hasWideChar } from '../../text/index.ts';
-import { escapeRegExp } from './find-match-ranges.ts';
 import type { SearchIndex } from './search-index.ts';
 import { shortNames } from './short-names.ts';
 import type { Vocabulary } from './vocabulary.ts';
@@ -111,7 +110,7 @@ function toKeyword(
     ...(isPossibleCompound(text) ? [`${[...text].join('[ -]?')}s?`] : []),
   ];
   const source = [
-    ...[text, ...synonyms].map(escapeRegExp),
+    ...[text, ...synonyms].map(RegExp.escape),
     ...wholeWords.map((pattern) => `\\b${pattern}\\b`),
   ].join('|');
   const boundary = /^\w/.test(text) ? '\\b' : '';

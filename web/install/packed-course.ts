@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { tarballName } from './install-markup.ts';
@@ -8,9 +8,8 @@ import { tarballName } from './install-markup.ts';
  * contents, so npm's cache can't serve a stale one.
  */
 export async function writePackedCourse(assets: string): Promise<void> {
-  const folder = mkdtempSync(join(assets, 'pack-'));
+  using folder = mkdtempDisposableSync(join(assets, 'pack-'));
   // Skip the build scripts: dist/ is up to date, and other processes may be reading it.
-  await execa('npm', ['pack', '--ignore-scripts', '--pack-destination', folder]);
-  renameSync(join(folder, readdirSync(folder)[0]!), join(assets, tarballName));
-  rmSync(folder, { recursive: true });
+  await execa('npm', ['pack', '--ignore-scripts', '--pack-destination', folder.path]);
+  renameSync(join(folder.path, readdirSync(folder.path)[0]!), join(assets, tarballName));
 }

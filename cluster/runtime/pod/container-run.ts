@@ -42,11 +42,9 @@ export class ContainerRun {
   #killTimer: NodeJS.Timeout | undefined;
   #reason: string | undefined;
   #ended = false;
-  #resolveStarted = (): void => {};
+  readonly #start = Promise.withResolvers<void>();
   /** Resolves once the container has started, or has failed to. */
-  readonly started = new Promise<void>((resolve) => {
-    this.#resolveStarted = resolve;
-  });
+  readonly started: Promise<void> = this.#start.promise;
 
   constructor(
     readonly id: string,
@@ -90,7 +88,7 @@ export class ContainerRun {
         ? pause(attachDelayMs)
         : awaitServer(pod, this.image.ports.awaited, exited);
       const earlyExitCode = await Promise.race([exited, ready]);
-      this.#resolveStarted();
+      this.#start.resolve();
       const emitStarted = () =>
         this.#emit({ type: 'started', id: this.id, at, ...(notice && { notice }) });
       if (earlyExitCode === undefined) emitStarted();
@@ -171,7 +169,7 @@ export class ContainerRun {
 
   #finish(exitCode: number, reason: string, message?: string): void {
     this.#ended = true;
-    this.#resolveStarted();
+    this.#start.resolve();
     clearTimeout(this.#killTimer);
     this.log.close();
     this.image.release();

@@ -7,7 +7,7 @@ export function findMissingLine(expected: readonly string[], output: string): st
   let from = 0;
   for (const line of expected) {
     const pattern = new RegExp(
-      `^${collapseWhitespace(line).split('…').map(escapeRegExp).join('.*')}$`,
+      `^${collapseWhitespace(line).split('…').map(RegExp.escape).join('.*')}$`,
     );
     const at = rows.findIndex((row, i) => i >= from && pattern.test(row));
     if (at < 0) return line;
@@ -19,8 +19,4 @@ export function findMissingLine(expected: readonly string[], output: string): st
 
 function collapseWhitespace(line: string): string {
   return line.trim().replace(/\s+/g, ' ');
-}
-
-function escapeRegExp(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }

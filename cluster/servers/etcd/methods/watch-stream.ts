@@ -30,7 +30,7 @@ export class WatchStream {
   /** The header of the backend's latest response. */
   #header: MessageInit<'ResponseHeader'> = {};
   #nextId = 0;
-  #fail: (error: unknown) => void = () => {};
+  readonly #failure = Promise.withResolvers<never>();
 
   constructor(stream: Stream, createContext: () => RequestContext) {
     this.#stream = stream;
@@ -39,15 +39,12 @@ export class WatchStream {
 
   /** Serves the client until it disconnects. Throws RpcError. */
   async serve(): Promise<void> {
-    const failure = new Promise<never>((_, reject) => {
-      this.#fail = reject;
-    });
     const requests = forEachMessage<Message<'WatchRequest'>>(this.#stream, (each) =>
       this.#handleRequest(each),
     );
     const timer = setInterval(() => this.#notify(), notifyIntervalMs);
     try {
-      await Promise.race([requests, failure]);
+      await Promise.race([requests, this.#failure.promise]);
     } finally {
       clearInterval(timer);
       for (const watcher of this.#watchers.values()) watcher.abort();
@@ -161,7 +158,7 @@ export class WatchStream {
       if (!signal.aborted) throw requestTimeoutError();
     } catch (error) {
       // The client then resumes the watch where it left off.
-      if (!signal.aborted) this.#fail(error);
+      if (!signal.aborted) this.#failure.reject(error);
     }
   }
 }
