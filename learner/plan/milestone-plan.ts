@@ -21,32 +21,6 @@ export interface PlanRequest {
 const coreMilestonesPerWeek = 3;
 
 /**
- * The milestones' positions in 0.11.0, when `--milestones` took only numbers. Teachers repeat those
- * commands, so this table never changes, even if a milestone is added or moved.
- */
-const namesByNumber: Readonly<Record<number, string>> = {
-  1: 'first-pod',
-  2: 'replicas',
-  3: 'restarts',
-  4: 'services',
-  5: 'updates',
-  6: 'revisions',
-  7: 'watches',
-  8: 'retries',
-  9: 'rollouts',
-  10: 'networking',
-  11: 'operators',
-  12: 'databases',
-  13: 'security',
-  14: 'packaging',
-  15: 'scheduling',
-  16: 'failover',
-  17: 'batch',
-  18: 'scaling',
-  19: 'etcd',
-};
-
-/**
  * Plans the course that a learner gets: the core path, and then one later milestone per week. Weeks
  * beyond the chosen milestones follow the recommended order. Throws UsageError.
  */
@@ -94,8 +68,9 @@ function resolveMilestones(outline: Outline, words: readonly string[]): Mileston
 }
 
 function resolveMilestone(outline: Outline, word: string): Milestone {
-  const name = /^\d+$/.test(word) ? namesByNumber[Number(word)] : word.toLowerCase();
-  const milestone = outline.milestones.find((each) => each.name === name);
+  const milestone = outline.milestones.find(
+    ({ name, number }) => name === word.toLowerCase() || number === Number(word),
+  );
   if (milestone && !milestone.heart) return milestone;
   throw new UsageError(
     milestone
