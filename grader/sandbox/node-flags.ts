@@ -21,8 +21,8 @@ export const codeRangeMb: number = process.arch === 'x64' ? 512 : 256;
 
 /**
  * Enables Node's permission model as defense in depth: no files except `program`, no network, no
- * child processes and no threads.
+ * child processes and no threads. In early releases of Node 26, SQLite ignores that model.
  */
 export function getPermissionFlags(program: string): string[] {
-  return ['--permission', `--allow-fs-read=${program}`];
+  return ['--permission', `--allow-fs-read=${program}`, '--no-experimental-sqlite'];
 }

@@ -2,7 +2,7 @@ import { ClassInputError } from '../../../classroom/index.ts';
 import { getSandboxReport, suggestIsolation, verifyCompiler } from '../../../grader/index.ts';
 
 const weakerSandboxOffer =
-  'Or accept weaker isolation with --sandbox auto. It blocks plain file reads, writes and child processes, but a submission that escapes its JavaScript realm could still use the network, send signals and read SQLite files.';
+  'Or accept weaker isolation with --sandbox auto. It relies on Node to block files, child processes and the network, and a malicious submission could still send signals to your other programs.';
 
 /**
  * Checks up front what would make every grading fail. Throws ClassInputError if bubblewrap isn't
