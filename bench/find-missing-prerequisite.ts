@@ -7,6 +7,7 @@ import type { RowGroup } from './options.ts';
 const sandboxedGroups: readonly RowGroup[] = [
   'workspace',
   'class',
+  'week',
   'workers',
   'cold',
   'warm',

@@ -6,7 +6,7 @@ import { findCpuMeters } from './cpu-time.ts';
 import { measureInterleaved, median, runSync } from './measure.ts';
 import { parallelVitestArgs, plainVitestArgs, submissionEnv } from './plain-vitest.ts';
 import { createCpuRow, type Row, skipRow } from './row.ts';
-import { writeSolutions } from './write-solutions.ts';
+import { writeAcceptedSolutions, writeSolutions } from './write-solutions.ts';
 
 const workspaceRounds = 3;
 const exerciseRounds = 7;
@@ -23,7 +23,7 @@ export async function benchWorkspaceGrading(
   const workspace = createSolvedWorkspace(course, folder, catalog);
   const { ours, theirs } = await measureInterleaved(workspaceRounds, {
     ours: () => measureCpu(process.execPath, [course, 'grade', '--all', ...sandboxArgs(workspace)]),
-    theirs: () => measureCpu('npx', plainVitestArgs('run'), submissionEnv(workspace)),
+    theirs: () => measureCpu('npx', plainVitestArgs('run', catalog), submissionEnv(workspace)),
   });
   const name = `grade --all, ${catalog.length} exercises`;
   return [createCpuRow(name, median(ours), 'npx vitest run', median(theirs))];
@@ -41,38 +41,40 @@ export async function benchColdGrading(
   const { ours, theirs } = await measureInterleaved(exerciseRounds, {
     ours: () =>
       measureCpu(process.execPath, [course, 'grade', exercise.id, ...sandboxArgs(workspace)]),
-    theirs: () => measureCpu('npx', plainVitestArgs('run', exercise), submissionEnv(workspace)),
+    theirs: () => measureCpu('npx', plainVitestArgs('run', [exercise]), submissionEnv(workspace)),
   });
   return [createCpuRow('grade one, cold', median(ours), 'npx vitest run', median(theirs), 0.2)];
 }
 
 /**
- * Compares grading a class whose learners solved every exercise with one vitest run of all suites
- * per learner. Both sides keep every CPU busy, because processes on sibling hyperthreads slow each
+ * Compares grading a class whose learners solved these exercises with one vitest run of their
+ * suites per learner. Both sides keep every CPU busy, because processes on sibling hyperthreads slow each
  * other down. The vitest figure is extrapolated from a few runs before and after ours.
  */
 export async function benchClassGrading(
   course: string,
   folder: string,
-  catalog: readonly Exercise[],
+  exercises: readonly Exercise[],
   learners: number,
 ): Promise<Row[]> {
   const [measureCpu] = findCpuMeters();
   if (!measureCpu) return skipRow('class', cpuMeterRequirement);
   const submissions = join(folder, 'in');
   const learnerDir = (i: number) => join(submissions, `learner-${i}`);
-  for (let i = 0; i < learners; i++) writeSolutions(learnerDir(i), catalog, `learner ${i}`);
+  for (let i = 0; i < learners; i++) writeAcceptedSolutions(learnerDir(i), exercises, i);
   const assignment = join(folder, 'assignment.json');
-  writeFileSync(assignment, JSON.stringify({ exercises: catalog.map(({ id }) => id) }));
+  writeFileSync(assignment, JSON.stringify({ exercises: exercises.map(({ id }) => id) }));
   const concurrency = Math.min(availableParallelism(), learners);
   const sampledDirs = Array.from({ length: concurrency }, (_, i) => learnerDir(i));
-  const measureVitest = () => measureCpu('sh', parallelVitestArgs(sampledDirs)) / concurrency;
+  const measureVitest = () =>
+    measureCpu('sh', parallelVitestArgs(sampledDirs, exercises)) / concurrency;
   const gradeArgs = ['class', 'grade', submissions, '--out', join(folder, 'out')];
 
   const before = measureVitest();
   const ours = measureCpu(process.execPath, [course, ...gradeArgs, '--assignment', assignment]);
   const theirs = (learners * (before + measureVitest())) / 2;
-  return [createCpuRow(`class grade, ${learners} learners`, ours, 'npx vitest run each', theirs)];
+  const name = `class grade, ${learners} × ${exercises.length} exercises`;
+  return [createCpuRow(name, ours, 'npx vitest run each', theirs)];
 }
 
 /** Creates a workspace with these exercises solved and returns its path. */

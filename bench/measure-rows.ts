@@ -4,6 +4,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Exercise, readCatalog } from '../exercises/catalog.ts';
+import { coursePath } from '../exercises/course-path.ts';
 import { courseRoot, openGrader } from '../grader/index.ts';
 import { benchIncrementalChanges, benchTeams } from './change-rows.ts';
 import { benchCluster } from './cluster-rows.ts';
@@ -32,6 +33,10 @@ const [, , group, options] = process.argv;
 const { exercise: id, gradings, learners, idle }: BenchOptions = JSON.parse(options!);
 const catalog = readCatalog(courseRoot);
 const exercise = catalog.find((known) => known.id === id)!;
+// The first week of `class plan` has four exercises.
+const weekIds = coursePath.core.slice(0, 3).flatMap(({ exercises }) => exercises);
+const week = catalog.filter((known) => weekIds.includes(known.id));
+const weekLearners = 30;
 const folder = mkdtempSync(join(tmpdir(), 'course bench '));
 // All groups inherit the same temporary directory from the parent, so they share one installation.
 const installed = installCourse(join(tmpdir(), 'installed'));
@@ -40,6 +45,7 @@ const benchmarks: Record<RowGroup, Benchmark> = {
   memory: () => benchMemory(exercise),
   workspace: () => benchWorkspaceGrading(programWithoutTypeScript(), folder, catalog),
   class: () => benchClassGrading(programWithoutTypeScript(), folder, catalog, learners),
+  week: () => benchClassGrading(programWithoutTypeScript(), folder, week, weekLearners),
   workers: () => benchWorkers(installed.program, folder, catalog, learners),
   changes: () => benchIncrementalChanges(installed.program, folder, catalog.slice(0, 3)),
   teams: () => benchTeams(installed.program, folder, catalog.slice(0, 3)),

@@ -5,6 +5,7 @@ export const rowGroups = {
   memory: "a grader's memory after many gradings vs. after a few",
   workspace: 'grading a whole workspace vs. npx vitest run on all suites',
   class: 'grading a class on all exercises vs. npx vitest run for each learner',
+  week: 'grading an ordinary week of four exercises for 30 learners vs. the same',
   workers: 'grading a class with two database workers vs. locally with --jobs 2',
   changes: 'a comment and a new file in classes of 120 and 1,200 vs. a full report',
   teams: 'grading and a comment in such classes with teams of three vs. without teams',

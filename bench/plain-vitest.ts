@@ -2,19 +2,20 @@ import type { Exercise } from '../exercises/catalog.ts';
 import { quoteShellArg } from '../platform/shell-quote.ts';
 
 /**
- * Returns the npx arguments that run one exercise's hidden suite, or all suites, under plain vitest
+ * Returns the npx arguments that run the hidden suites of these exercises under plain vitest,
  * without a sandbox.
  */
-export function plainVitestArgs(mode: 'run' | 'watch', exercise?: Exercise): string[] {
-  const suites = exercise ? [`answer-keys/${exercise.id}/`] : ['--exclude', '**/fixture/**'];
+export function plainVitestArgs(mode: 'run' | 'watch', exercises: readonly Exercise[]): string[] {
+  const suites = exercises.map(({ id }) => `answer-keys/${id}/`);
   return ['vitest', mode, '--config', 'vitest.suites.config.ts', ...suites];
 }
 
-/**
- * Returns the sh arguments that run all hidden suites once per submission directory, in parallel.
- */
-export function parallelVitestArgs(submissions: readonly string[]): string[] {
-  const run = ['npx', ...plainVitestArgs('run')].map(quoteShellArg).join(' ');
+/** Returns the sh arguments that run those suites once per submission directory, in parallel. */
+export function parallelVitestArgs(
+  submissions: readonly string[],
+  exercises: readonly Exercise[],
+): string[] {
+  const run = ['npx', ...plainVitestArgs('run', exercises)].map(quoteShellArg).join(' ');
   return ['-c', `for dir; do COURSE_SUBMISSION="$dir" ${run} & done; wait`, 'sh', ...submissions];
 }
 

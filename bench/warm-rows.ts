@@ -36,7 +36,7 @@ export async function benchWarmGrading(
       ...gradeArgs,
       '--watch',
     ]);
-    const vitestCommand = ['npx', ...plainVitestArgs('watch', exercise)];
+    const vitestCommand = ['npx', ...plainVitestArgs('watch', [exercise])];
     const theirs = new WatchingCommand(
       theirGroup,
       'for file changes',

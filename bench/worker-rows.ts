@@ -11,7 +11,7 @@ import type { Exercise } from '../exercises/catalog.ts';
 import { median } from './measure.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
 import type { Row } from './row.ts';
-import { writeSolutions } from './write-solutions.ts';
+import { writeAcceptedSolutions } from './write-solutions.ts';
 
 const rounds = 3;
 /** Only every nth exercise is graded, which is enough work to reach a steady rate. */
@@ -37,7 +37,7 @@ export async function benchWorkers(
   const exercises = catalog.filter((_, index) => index % exerciseStride === 0);
   const submissions = join(folder, 'in');
   for (let i = 0; i < learners; i++)
-    writeSolutions(join(submissions, `learner-${i}`), exercises, `learner ${i}`);
+    writeAcceptedSolutions(join(submissions, `learner-${i}`), exercises, i);
   const text = JSON.stringify({ title: 'Bench', exercises: exercises.map(({ id }) => id) });
   const path = join(folder, 'assignment.json');
   writeFileSync(path, text);
