@@ -8,22 +8,24 @@ export type ShowNotice = (text: string | null, takeOver?: () => void) => void;
 /** The `history.state` of a tab that has reloaded to give up the workspace. */
 const handedOver = 'handed-over';
 
-/** It's a separate channel because older versions treat any message on the other one as a URL. */
-let handovers: BroadcastChannel;
+/** A waiting tab forwards its URL hash, so that links still work, or asks for the workspace. */
+type TabMessage = { readonly type: 'link'; readonly hash: string } | { readonly type: 'handover' };
+
+let tabs: BroadcastChannel;
 
 /** Resolves once this tab holds the workspace. */
 export async function lockWorkspace(showNotice: ShowNotice): Promise<void> {
-  // A waiting tab forwards its URL hash to the tab that holds the workspace, so links still work.
-  const tabs = new BroadcastChannel(storageName());
-  handovers = new BroadcastChannel(`${storageName()} handover`);
+  tabs = new BroadcastChannel(storageName());
   if (!(await acquireLock({ ifAvailable: true }))) {
-    const forwardHash = () => tabs.postMessage(location.hash);
+    const forwardHash = () => send({ type: 'link', hash: location.hash });
     if (history.state !== handedOver) forwardHash();
     addEventListener('hashchange', forwardHash);
     await waitForLock(showNotice);
     removeEventListener('hashchange', forwardHash);
   }
-  tabs.onmessage = ({ data }: MessageEvent<string>) => data && location.assign(data);
+  listen((message) => {
+    if (message.type === 'link' && message.hash) location.assign(message.hash);
+  });
 }
 
 /**
@@ -31,16 +33,16 @@ export async function lockWorkspace(showNotice: ShowNotice): Promise<void> {
  * couldn't be saved. Reloading releases the lock, and leaves this tab waiting in turn.
  */
 export function offerHandover(saveAll: () => Promise<boolean>): void {
-  handovers.onmessage = async () => {
-    if (!(await saveAll())) return;
+  listen(async ({ type }) => {
+    if (type !== 'handover' || !(await saveAll())) return;
     history.replaceState(handedOver, '');
     location.reload();
-  };
+  });
 }
 
 async function waitForLock(showNotice: ShowNotice): Promise<void> {
   const takeOver = () => {
-    handovers.postMessage(null);
+    send({ type: 'handover' });
     showNotice(
       t(
         'Waiting for the other tab to save your work. If nothing happens, switch to that tab or close it.',
@@ -52,13 +54,21 @@ async function waitForLock(showNotice: ShowNotice): Promise<void> {
   for (let isHeld = false; !isHeld;) {
     // When a third tab asks for the workspace, go to the back of the queue.
     const request = new AbortController();
-    handovers.onmessage = () => request.abort();
+    listen(({ type }) => type === 'handover' && request.abort(), request.signal);
     isHeld = await acquireLock({ signal: request.signal }).catch((error) => {
       if (request.signal.aborted) return false;
       throw error;
     });
   }
   showNotice(null);
+}
+
+function send(message: TabMessage): void {
+  tabs.postMessage(message);
+}
+
+function listen(listener: (message: TabMessage) => void, signal?: AbortSignal): void {
+  tabs.addEventListener('message', ({ data }) => listener(data), { signal });
 }
 
 /** Acquires the Web Lock and holds it until the page closes. */
