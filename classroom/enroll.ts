@@ -1,5 +1,4 @@
 import type { Exercise } from '../exercises/index.ts';
-import { loadSuiteCode } from '../grader/hosting.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { isSameZone } from './assignment/time-zone.ts';
 import { settleOverrides } from './authors/settle-changes.ts';
@@ -20,6 +19,7 @@ import { describeOutdatedOverrides } from './discovery/outdated-overrides.ts';
 import type { StoredTimeLookup } from './discovery/resolve-submission-times.ts';
 import { saveUploadHistory } from './discovery/upload-history.ts';
 import { graderVersion } from './grading/grader-version.ts';
+import { loadSuiteHash } from './grading/suite-hash.ts';
 import { hashBytes } from './intake/hash-tree.ts';
 import type { Findings } from './reading/findings.ts';
 import { loadStoredClass, type ReadClassOptions, readClass } from './reading/read-class.ts';
@@ -295,7 +295,6 @@ function createJob(
 
 async function loadSuiteHashes({ exercises }: Assignment): Promise<ReadonlyMap<string, string>> {
   const hashes = new Map<string, string>();
-  for (const { exercise } of exercises)
-    hashes.set(exercise.id, (await loadSuiteCode(exercise.id, exercise.answerKey)).hash);
+  for (const { exercise } of exercises) hashes.set(exercise.id, await loadSuiteHash(exercise));
   return hashes;
 }

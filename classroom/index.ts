@@ -6,6 +6,7 @@ export type { Assignment } from './assignment/assignment.ts';
 export { formatDateTime } from './assignment/format-date-time.ts';
 export { computeLateness } from './assignment/late-policy.ts';
 export { formatLearnerName, formatLearners } from './assignment/learner-name.ts';
+export { isProject, projectExercise } from './assignment/project.ts';
 export type { CourseClass } from './class.ts';
 export type { ClassRun } from './class-run.ts';
 export { ClassInputError, NoClassError } from './common/class-input-error.ts';
@@ -19,7 +20,14 @@ export type { Gradebook, GradebookRow } from './gradebook/gradebook.ts';
 export type { Penalties, Penalty } from './gradebook/penalties.ts';
 export { roundPoints, scalePoints } from './gradebook/points.ts';
 export { graderVersion } from './grading/grader-version.ts';
+export { validatePath } from './intake/classify-path.ts';
 export { formatGoalReport, type GoalReport } from './intake/goal-report.ts';
+export {
+  isBinary,
+  isUntouchedProject,
+  maxProjectFileBytes,
+  maxProjectFiles,
+} from './intake/project-files.ts';
 export {
   formatGradingInputs,
   formatScores,

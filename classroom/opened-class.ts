@@ -1,8 +1,10 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import type { Exercise } from '../exercises/index.ts';
 import {
   hashSolution,
+  isProjectCode,
+  isProjectEntry,
   openSourceTree,
   type ResultRecord,
   readSources,
@@ -14,6 +16,7 @@ import { decodeText } from '../text/index.ts';
 import { formatDateTime } from './assignment/format-date-time.ts';
 import type { GradingRules } from './assignment/grading-rules.ts';
 import { getExtendedDueMs } from './assignment/late-policy.ts';
+import { listAssignable } from './assignment/project.ts';
 import { ClassInputError } from './common/class-input-error.ts';
 import { fileExists, tolerate } from './common/file-errors.ts';
 import { addMarking } from './gradebook/add-marking.ts';
@@ -113,27 +116,44 @@ export class OpenedClass {
     return describeUncertainGrades(grades);
   }
 
-  /** Returns the submitted text of the file that a job grades. */
+  /**
+   * Returns the text that the teacher comments on: the file that a job grades, or each of a
+   * project's files under a line with its name.
+   */
   async readSubmittedFile(job: string): Promise<string> {
     const { root, file } = await this.locateSubmittedFile(job);
-    return decodeText(readFileSync(join(root, file)));
+    if (!isProjectEntry(file)) return decodeText(readFileSync(join(root, file)));
+    return (await this.readSolution(job))
+      .map(
+        ({ path, text }) =>
+          `==> ${posix.relative(posix.dirname(file), path)} <==\n${text.trimEnd()}\n`,
+      )
+      .join('\n');
   }
 
-  /** Returns the other files in a job's solution. */
-  async readHelpers(job: string): Promise<{ path: string; text: string }[]> {
+  /** Returns the files of a job's solution, starting with the one that it grades. */
+  async readSolution(job: string): Promise<{ path: string; text: string }[]> {
     const { root, file } = await this.locateSubmittedFile(job);
-    return [...readSources(root, file)].slice(1).map(([path, content]) => ({
+    const graded = [file, readFileSync(join(root, file))] as const;
+    return [graded, ...[...readSources(root, file)].slice(1)].map(([path, content]) => ({
       path,
       text: decodeText(content),
     }));
   }
 
-  /** Returns a job's solution as one text to compare, without any other exercise that it imports. */
+  /**
+   * Returns a job's solution as one text to compare, without any other exercise that it imports.
+   * Of a project, only the code counts, or else its script.
+   */
   async readSolutionText(job: string): Promise<string> {
-    const helpers = (await this.readHelpers(job))
-      .filter(({ path }) => !this.catalog.some(({ file }) => `/${path}`.endsWith(`/${file}`)))
-      .map(({ text }) => text);
-    return [await this.readSubmittedFile(job), ...helpers].join('\n');
+    const [graded, ...others] = await this.readSolution(job);
+    const own = others.filter(
+      ({ path }) => !this.catalog.some(({ file }) => `/${path}`.endsWith(`/${file}`)),
+    );
+    const code = own.filter(({ path }) => isProjectCode(path));
+    const projectFiles = code.length > 0 ? code : [graded!];
+    const files = isProjectEntry(graded!.path) ? projectFiles : [graded!, ...own];
+    return files.map(({ text }) => text).join('\n');
   }
 
   /** Returns a job's result and the inputs that determined it. */
@@ -184,7 +204,7 @@ export class OpenedClass {
   }
 
   exercise(id: string): Exercise {
-    const found = this.catalog.find((exercise) => exercise.id === id);
+    const found = listAssignable(this.catalog).find((exercise) => exercise.id === id);
     if (!found)
       throw new ClassInputError(
         `This course has no exercise "${id}".`,

@@ -61,6 +61,13 @@ export { MissingPartError } from './simulation/missing-part-error.ts';
 export type { SimulationFrame, SimulationInput } from './simulation/simulation-frame.ts';
 export type { Simulator } from './simulation/simulator.ts';
 export { fingerprintFile, fingerprintWithImports } from './solution/fingerprint.ts';
+export {
+  classifyProjectPath,
+  isProjectCode,
+  isProjectEntry,
+  projectDir,
+  projectEntry,
+} from './solution/project-paths.ts';
 export { toolFolders } from './solution/resolve-import.ts';
 export { SourceTree } from './solution/source-tree.ts';
 export {

@@ -30,6 +30,7 @@ export { readVerdict } from './grading/verdicts.ts';
 export { watchFile } from './grading/watch-file.ts';
 export { watchGrading } from './grading/watch-grading.ts';
 export { watchWorkspace } from './grading/watch-workspace.ts';
+export { collectProject } from './hand-in/collect-project.ts';
 export { describeHandIn, type HandInPart, warnOfLatePenalty } from './hand-in/describe-hand-in.ts';
 export { keepBetterArchive } from './hand-in/keep-better-archive.ts';
 export { resolveSubmitterName } from './hand-in/submitter-name.ts';

@@ -7,6 +7,7 @@ import {
   type GoalReport,
   graderVersion,
   handInFileName,
+  isProject,
   readAssignment,
   readAssignmentFile,
   rememberedSignatureLine,
@@ -18,10 +19,12 @@ import {
   courseVersion,
   hashSolution,
   openSourceTree,
+  projectDir,
   type ResultRecord,
   readSources,
 } from '../../grader/index.ts';
 import {
+  collectProject,
   describeHandIn,
   describeLostPasses,
   findAssignments,
@@ -61,9 +64,15 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
   const { workspace } = session;
   const { dir } = workspace;
   const assignment = await findAssignment(session, options.assignment);
-  const exercises = assignment?.exercises.map(({ exercise }) => exercise) ?? session.catalog;
+  const assigned = assignment?.exercises.map(({ exercise }) => exercise) ?? session.catalog;
+  const exercises = assigned.filter((exercise) => !isProject(exercise));
+  const project = assigned.some(isProject) ? collectProject(dir) : undefined;
+  if (!assignment && collectProject(dir).isStarted)
+    printText(
+      `${t("{dir} is only handed in for an assignment that lists it. Save your teacher's file in the workspace.", { dir: `${projectDir}/` })}\n\n`,
+    );
   const started = exercises.filter((exercise) => isStarted(workspace, exercise));
-  if (started.length === 0 && exercises.length > 0)
+  if (started.length === 0 && !project?.isStarted && assigned.length > 0)
     throw new UsageError(
       assignment
         ? t('You haven\'t started any exercise from "{title}" in {dir}.', {
@@ -73,7 +82,7 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
         : t("You haven't started any exercise in {dir}.", { dir }),
       warnOfLostPasses(session, exercises, new Map()) ??
         (assignment
-          ? t('The assignment covers {ids}.', { ids: joinItems(exercises.map(({ id }) => id)) })
+          ? t('The assignment covers {ids}.', { ids: joinItems(assigned.map(({ id }) => id)) })
           : t('To get started, run: npx course launch')),
     );
   const path = resolveArchivePath(options.out, `${getArchiveName(assignment)}.zip`);
@@ -97,12 +106,14 @@ export async function handIn(options: HandInOptions): Promise<ExitCode> {
       isIncluded: included.includes(exercise),
     }));
   const files = included.flatMap(({ file }) => [file, ...readSources(dir, file).keys()]);
+  if (project?.isStarted) files.push(...project.files);
   const now = new Date();
   const goals = reportGoals(session, assignment?.goals ?? []);
   const { text, translation, scores } = describeHandIn({
     assignment,
     from,
     parts,
+    project,
     goals,
     now,
     courseVersion,

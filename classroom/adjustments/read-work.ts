@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { GradingRules } from '../assignment/grading-rules.ts';
+import { listAssignable } from '../assignment/project.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import { fileExists } from '../common/file-errors.ts';
 import type { LoadedAttempt } from '../discovery/class-submissions.ts';
@@ -54,7 +55,7 @@ export async function readWork(
   if (!hasSeveral && uploads.length > 1) problems.push('It contains several versions of the work.');
   if (problems.length === 0 && exercises.some((id) => matches.files.has(id)))
     return hasSeveral ? { ...combined, name, kind: 'folder' } : combined;
-  const assigned = storage.catalog.filter(({ id }) => exercises.includes(id));
+  const assigned = listAssignable(storage.catalog).filter(({ id }) => exercises.includes(id));
   problems.unshift(...describeOtherAssignment([combined], rules.title, assigned));
   throw new ClassInputError(
     `Can't add "${name}": ${problems.join(' ') || "it has none of the assignment's exercises."}`,

@@ -7,6 +7,7 @@ import { ClassInputError } from '../common/class-input-error.ts';
 import { fileExists } from '../common/file-errors.ts';
 import { type DateRules, parseDateTime } from './parse-date-time.ts';
 import { formatDidYouMean, parseValidatedJson } from './parse-validated-json.ts';
+import { isProject, listAssignable } from './project.ts';
 import { inferZoneFromDeadline, isTimeZone } from './time-zone.ts';
 import { readTypedDate } from './typed-date.ts';
 
@@ -253,9 +254,10 @@ function resolveExercises(
 }
 
 function findExercise(id: string, catalog: readonly Exercise[], path: string): Exercise {
-  const match = catalog.find((exercise) => exercise.id === id);
+  const assignable = listAssignable(catalog);
+  const match = assignable.find((exercise) => exercise.id === id);
   if (match) return match;
-  const ids = catalog.map((exercise) => exercise.id);
+  const ids = assignable.map((exercise) => exercise.id);
   throw new ClassInputError(
     `${path}: there is no exercise "${id}".`,
     `${formatDidYouMean(id, ids)}Run "npx course list" to see all exercises.`,
@@ -274,7 +276,8 @@ function resolveAnswerKeysDir(folder: string, path: string, canBeMissing: boolea
 /** Switches to the custom answer key for an exercise, if there is one. */
 function withCustomAnswerKey(assigned: AssignedExercise, answerKeysDir: string): AssignedExercise {
   const answerKey = join(answerKeysDir, assigned.exercise.id);
-  if (!fileExists(join(answerKey, secretFiles.suite))) return assigned;
+  if (isProject(assigned.exercise) || !fileExists(join(answerKey, secretFiles.suite)))
+    return assigned;
   return { ...assigned, hasCustomSuite: true, exercise: { ...assigned.exercise, answerKey } };
 }
 

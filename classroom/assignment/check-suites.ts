@@ -3,6 +3,7 @@ import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { checkGroups, describeLoadError, loadSuiteCode } from '../../grader/hosting.ts';
 import { ClassInputError } from '../common/class-input-error.ts';
 import type { Assignment } from './assignment.ts';
+import { isProject } from './project.ts';
 
 /** Preloads an assignment's suites. Throws ClassInputError if a custom suite fails to load. */
 export async function checkSuites(
@@ -10,6 +11,7 @@ export async function checkSuites(
   catalog: readonly Exercise[],
 ): Promise<void> {
   for (const { exercise } of exercises) {
+    if (isProject(exercise)) continue;
     try {
       checkGroups(exercise, await loadSuiteCode(exercise.id, exercise.answerKey));
     } catch (error) {

@@ -1,6 +1,7 @@
 // Messages for the teacher about one attempt, which is a single upload of a student's work. An
 // exercise without a usable file is either `not-submitted` (a zero) or `not-gradable` (the work may
 // be there, so someone has to look).
+import { projectExercise } from '../assignment/project.ts';
 import type { LoadedAttempt } from './class-submissions.ts';
 import { findExerciseFiles, isNamedAfter, listUngradableFiles } from './find-exercise-files.ts';
 
@@ -130,8 +131,14 @@ function describeUnknownFiles(
 ): string[] {
   const named = contents.notes.filter((note) => missing.some((id) => isNamedAfter(note, id)));
   const ungradableFiles = [...contents.ungradable, ...named];
-  const unrecognizedMessage = `${formatQuotedList(matches.unrecognized)} doesn't match any known exercise, and ${formatMissing(missing)}. If it's the missing work, rename it to ${missing[0]}.ts.`;
-  const hasNoTypeScript = contents.files.size === 0 && contents.skippedFiles.length === 0;
+  const { id, file } = projectExercise;
+  const fix =
+    missing[0] === id
+      ? `put it next to a script ${file} that starts it`
+      : `rename it to ${missing[0]}.ts`;
+  const unrecognizedMessage = `${formatQuotedList(matches.unrecognized)} doesn't match any known exercise, and ${formatMissing(missing)}. If it's the missing work, ${fix}.`;
+  const hasNoTypeScript =
+    contents.files.size === 0 && contents.skippedFiles.length === 0 && missing[0] !== id;
   const ungradableMessage = hasNoTypeScript
     ? `It contains no TypeScript, only ${formatQuotedList(ungradableFiles)}.`
     : `${formatQuotedList(ungradableFiles)} can't be graded, and ${formatMissing(missing)}.`;

@@ -4,6 +4,7 @@ import type { Exercise } from '../../exercises/index.ts';
 import { SourceTree } from '../../grader/index.ts';
 import { decodeText } from '../../text/index.ts';
 import type { Answers } from '../assignment/answers.ts';
+import { listAssignable } from '../assignment/project.ts';
 import type { LocatedAttempt } from '../intake/attempt.ts';
 import { CommitHistory } from '../intake/commit-history.ts';
 import { findWorkOnOtherBranches } from '../intake/exercise-files/find-work-on-other-branches.ts';
@@ -53,7 +54,7 @@ export async function readUploads(
   { dir, catalog, trees, timeZone, answers, onTimeMs }: ReadOptions,
   exercises: readonly string[],
 ): Promise<AttemptUploads> {
-  const assigned = catalog.filter(({ id }) => exercises.includes(id));
+  const assigned = listAssignable(catalog).filter(({ id }) => exercises.includes(id));
   const history = new CommitHistory(onTimeMs ?? Infinity, assigned, catalog);
   const ingested = await ingestAttempt(attempt, trees, timeZone, history);
   const ungradable = ingested.ungradable.filter(

@@ -2,9 +2,11 @@ import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { listProcessors } from '../../grader/hosting.ts';
 import type { SandboxPolicy } from '../../grader/index.ts';
+import { isProject } from '../assignment/project.ts';
 import { fileExists } from '../common/file-errors.ts';
 import { readStoredFiles } from '../intake/pack-tree.ts';
 import type { Job, JobQueue, RecordOutcome } from '../store/job-queue.ts';
+import { gradeProject } from './grade-project.ts';
 import { GradingProcess } from './grading-process.ts';
 import { getOwnerId } from './owner.ts';
 import { pause } from './pause.ts';
@@ -108,13 +110,15 @@ async function gradeSubmission(
       if (options.signal?.aborted) return;
       const exercise = options.exercises.get(job.exercise)!;
       const { processor } = options;
-      const result = await gradingProcess.grade({
-        exercise,
-        root,
-        file: job.file,
-        owner: job.tree,
-        processor,
-      });
+      const result = isProject(exercise)
+        ? await gradeProject(exercise, job, root)
+        : await gradingProcess.grade({
+            exercise,
+            root,
+            file: job.file,
+            owner: job.tree,
+            processor,
+          });
       waiting.delete(job);
       options.onSettled(job, await options.queue.record(job.id, owner, result));
     }

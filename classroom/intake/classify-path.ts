@@ -87,7 +87,11 @@ export const unsupportedArchiveAdvice =
 
 const placeholderAdvice = "it's only a pointer to the file. Ask for the file itself";
 
-function validatePath(name: string, parts: readonly string[]): string | null {
+/** Returns why a file can't be stored under this name, or null if it can. */
+export function validatePath(
+  name: string,
+  parts: readonly string[] = name.split('/'),
+): string | null {
   if (name.startsWith('/') || /^[A-Za-z]:/.test(name)) return "it's an absolute path";
   if (parts.includes('..')) return 'it points outside the submission';
   if (parts.some((part) => part === '' || part === '.')) return "it isn't a plain path";

@@ -1,4 +1,5 @@
 import type { Exercise } from '../../exercises/index.ts';
+import { isProject } from '../assignment/project.ts';
 import type { SourcedTime } from './sourced-time.ts';
 
 /** The assignment's solutions in one commit. Each file has the id of its blob. */
@@ -28,6 +29,11 @@ export class CommitHistory {
     readonly assigned: readonly Exercise[],
     readonly catalog: readonly Exercise[],
   ) {}
+
+  /** A project's files are only collected if it's assigned, because they'd change an upload's key. */
+  get collectsProject(): boolean {
+    return this.assigned.some(isProject);
+  }
 
   /** `paths` are those under which the repository's current files were collected. */
   add(paths: readonly string[], versions: Versions): void {

@@ -1,10 +1,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { toolFolders } from '../../grader/index.ts';
+import { basename, dirname, join } from 'node:path';
+import { projectDir, toolFolders } from '../../grader/index.ts';
 import { decodeText, escapeControlChars } from '../../text/index.ts';
 import { isAssignmentText } from '../assignment/assignment.ts';
 import { parseDateTime } from '../assignment/parse-date-time.ts';
-import { classifyPath, isInIgnoredFolder, toImportablePath } from './classify-path.ts';
+import {
+  classifyPath,
+  isInIgnoredFolder,
+  toImportablePath,
+  validatePath,
+} from './classify-path.ts';
 import type { CommitHistory } from './commit-history.ts';
 import { getFileKind } from './entry.ts';
 import { parseGoalReport, removeGoalReport } from './goal-report.ts';
@@ -12,6 +17,8 @@ import { intakeLimits } from './intake-limits.ts';
 import { IntakeProblem } from './intake-problem.ts';
 import { Inventory } from './inventory.ts';
 import { OverlookedFiles } from './overlooked-files.ts';
+import { isBinary } from './project-files.ts';
+import type { ProjectLocator, ProjectPlace } from './project-locator.ts';
 import { parseRecordedScores } from './recorded-scores.ts';
 import { toSideFile } from './search-code-pages.ts';
 import { containsCode, isIrrelevantPath } from './side-file.ts';
@@ -45,8 +52,8 @@ export interface NestedArchive {
  * with a file's name and size, and only reads it and calls `add` if it's accepted, so that limits
  * apply before anything is unpacked.
  *
- * TypeScript files are held in memory, and nested archives are saved for later. Other files
- * are only listed by name, or kept as "side files": text that isn't graded but might mention
+ * TypeScript files and those of a final project are held in memory, and nested archives are saved
+ * for later. Other files are only listed by name, or kept as "side files": text that isn't graded but might mention
  * something such as an extension.
  */
 export class FileCollector {
@@ -60,18 +67,21 @@ export class FileCollector {
   private readonly pathsByLowerCase = new Map<string, string>();
   /** The names of files that are only read for their text. */
   private readonly textOnly = new Set<string>();
+  /** The original names of the project's files, by path. */
+  private readonly projectPaths = new Map<string, string>();
   private sideFileBytes = 0;
   private entryCount = 0;
   private archiveCount = 0;
 
   /**
    * `archiveDir` is created if an archive is found. `imported` is what `findOverlookedImports`
-   * returned in an earlier pass.
+   * returned in an earlier pass. Pass `project` to collect a final project too.
    */
   constructor(
     private readonly archiveDir: string,
     private readonly imported: ReadonlySet<string> = new Set(),
     readonly history?: CommitHistory,
+    private readonly project?: ProjectLocator,
   ) {}
 
   /** Returns a sink that prefixes every name with `folder`. */
@@ -103,9 +113,11 @@ export class FileCollector {
    * `bytes` is the size that the source claims. Throws IntakeProblem if there are too many entries.
    */
   offer(name: string, bytes: number): string | null {
-    if (!isInIgnoredFolder(name)) this.entryCount += 1;
+    const place = this.project?.locate(name);
+    if (!isInIgnoredFolder(name) && !place?.isOmitted) this.entryCount += 1;
     if (this.entryCount > intakeLimits.entries)
       throw new IntakeProblem(`it contains more than ${intakeLimits.entries} files and folders`);
+    if (place) return this.offerProjectFile(name, place, bytes);
     const path = toImportablePath(name);
     const isImported = path !== null && this.imported.has(path);
     const classification = isImported ? { keep: path } : classifyPath(name);
@@ -143,6 +155,7 @@ export class FileCollector {
 
   /** Stores or inspects a file that `offer` accepted. Returns true if it was stored. */
   add(path: string, content: Buffer, time: SourcedTime | null = null): boolean {
+    if (this.projectPaths.has(path)) return this.addProjectFile(path, content, time);
     if (this.overlooked.add(path, content)) return false;
     const kind = getFileKind(path);
     if (kind === 'unknown') this.addSideFile(path, content);
@@ -165,9 +178,7 @@ export class FileCollector {
       this.skip(path, `${JSON.stringify(path)} has the same name`);
       return false;
     }
-    this.contents.set(path, content);
-    this.pathsByLowerCase.set(path.toLowerCase(), path);
-    return true;
+    return this.store(path, content);
   }
 
   /**
@@ -176,14 +187,51 @@ export class FileCollector {
    */
   skip(name: string, reason: string): void {
     this.count += 1;
-    if (isInIgnoredFolder(name)) return;
+    const place = this.project?.locate(name);
+    if (place ? place.isOmitted : isInIgnoredFolder(name)) return;
     const { skippedFiles, remarks } = this.inventory;
-    if (!('category' in classifyPath(name)) && skippedFiles.length < intakeLimits.files)
+    if (place) this.recordName(name, 0, 'other');
+    else if (!('category' in classifyPath(name)) && skippedFiles.length < intakeLimits.files)
       skippedFiles.push(name);
     if (remarks.length < intakeLimits.remarks)
       remarks.push(
         escapeControlChars(`${JSON.stringify(name)} was left out: ${reason}`, maxRemarkLength),
       );
+  }
+
+  private offerProjectFile(
+    name: string,
+    { path, isOmitted }: ProjectPlace,
+    bytes: number,
+  ): string | null {
+    this.count += 1;
+    // The names of a package's files could suggest work, so only the project's own level is listed.
+    if (isOmitted)
+      return basename(dirname(path)) === projectDir ? this.recordName(name, bytes) : null;
+    const rejection =
+      validatePath(name, path.split('/')) ??
+      (bytes > intakeLimits.fileBytes ? formatTooLarge(bytes) : null) ??
+      (this.projectPaths.size < intakeLimits.files ? null : tooManyFiles);
+    if (rejection) this.skip(name, rejection);
+    else this.projectPaths.set(path, name);
+    return rejection ? null : path;
+  }
+
+  private addProjectFile(path: string, content: Buffer, time: SourcedTime | null): boolean {
+    const conflict = this.findConflict(path);
+    if (conflict !== undefined || isBinary(content)) {
+      const reason = conflict ? `${JSON.stringify(conflict)} has the same name` : binaryAdvice;
+      this.skip(this.projectPaths.get(path)!, reason);
+      return false;
+    }
+    if (time) this.inventory.times.set(path, time);
+    return this.store(path, content);
+  }
+
+  private store(path: string, content: Buffer): true {
+    this.contents.set(path, content);
+    this.pathsByLowerCase.set(path.toLowerCase(), path);
+    return true;
   }
 
   /** Looks for misnamed code in a file that isn't TypeScript. */
@@ -307,6 +355,9 @@ export class FileCollector {
 
 const nameAdvice =
   'it has exports, but its name doesn\'t end in ".ts". If it\'s TypeScript, rename it';
+
+const binaryAdvice = "it's a binary file, or text that isn't saved as UTF-8";
+const tooManyFiles = `the project has more than ${intakeLimits.files} files`;
 
 const fenceAdvice = `${nameAdvice} and remove the lines that start with \`\`\``;
 

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { isProjectEntry } from '../../grader/index.ts';
 import { removeAtExit, removeTempFolder } from '../../platform/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { isForbidden } from '../common/file-errors.ts';
@@ -15,6 +16,7 @@ import { intakeLimits } from './intake-limits.ts';
 import { assertUnreadable, IntakeInterrupted, IntakeProblem } from './intake-problem.ts';
 import { Inventory } from './inventory.ts';
 import { storeTree } from './pack-tree.ts';
+import { ProjectLocator } from './project-locator.ts';
 import { readArchive } from './readers/read-archive.ts';
 import { readPart } from './readers/read-part.ts';
 import { respellImportedFiles } from './respell-imports.ts';
@@ -63,20 +65,27 @@ export function ingestAttempt(
   timeZone: string | null = null,
   history?: CommitHistory,
 ): Promise<AttemptContents> {
-  const read = async (triesLeft: number, imported = noImports): Promise<AttemptContents> => {
+  const read = async (
+    triesLeft: number,
+    imported = noImports,
+    projectRoot?: string,
+  ): Promise<AttemptContents> => {
     // Reading a folder never waits, so a large class would otherwise keep Ctrl+C from being handled.
     await setImmediate();
     mkdirSync(trees, { recursive: true });
     const archiveDir = removeAtExit(join(trees, `.new-${randomUUID()}`));
-    const files = new FileCollector(archiveDir, imported, history);
+    const project = history?.collectsProject ? new ProjectLocator(projectRoot) : undefined;
+    const files = new FileCollector(archiveDir, imported, history, project);
     try {
       const contentTimes = [
         await readParts(attempt, files, timeZone),
         await openArchives(files, timeZone),
       ];
+      const root = project?.findUnnamedRoot([...files.contents.keys()], history!.catalog);
+      if (root !== undefined) return await read(maxTries, imported, root);
       const overlooked = imported.size === 0 ? files.findOverlookedImports() : noImports;
       // Read it again, so that the readers also date those files.
-      if (overlooked.size > 0) return await read(maxTries, overlooked);
+      if (overlooked.size > 0) return await read(maxTries, overlooked, projectRoot);
       for (const [name, error] of files.inventory.dispensable) {
         if (mayBeImported(name, [...files.contents.values()])) throw error;
       }
@@ -85,7 +94,8 @@ export function ingestAttempt(
       const stored = storeTree(files.contents, trees);
       return { ...files.inventory, ...stored, imported, time, problem: null };
     } catch (error) {
-      if (error instanceof IntakeInterrupted && triesLeft > 1) return read(triesLeft - 1, imported);
+      if (error instanceof IntakeInterrupted && triesLeft > 1)
+        return read(triesLeft - 1, imported, projectRoot);
       const failure = describeFailure(error, attempt);
       const time = getAttemptTime(attempt, []);
       const nothing = createContents('', new Map());
@@ -194,12 +204,13 @@ function getAttemptTime(
   return chooseTime(contentTimes) ?? chooseTime(entryTimes);
 }
 
-/** Stores TypeScript files, by path, as a tree. The limits of a submission apply. */
+/** Stores the files of solutions, by path, as a tree. The limits of a submission apply. */
 export function storeFiles(
   contents: ReadonlyMap<string, Buffer>,
   trees: string,
 ): Pick<AttemptContents, 'tree' | 'files'> {
-  const files = new FileCollector('', new Set(contents.keys()));
+  const project = contents.keys().some(isProjectEntry) ? new ProjectLocator() : undefined;
+  const files = new FileCollector('', new Set(contents.keys()), undefined, project);
   for (const [path, content] of contents) {
     if (files.offer(path, content.length)) files.add(path, content);
   }

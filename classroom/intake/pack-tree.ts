@@ -10,7 +10,8 @@ import {
 } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { toImportablePath } from './classify-path.ts';
+import { classifyProjectPath } from '../../grader/index.ts';
+import { toImportablePath, validatePath } from './classify-path.ts';
 import { hashBytes, hashTree } from './hash-tree.ts';
 
 /** Reads a submission's stored files, with their paths. */
@@ -40,7 +41,8 @@ export function unpackTree(packed: Uint8Array, trees: string, tree: string): voi
   if (hashTree(hashFiles(files)) !== tree)
     throw new Error(`the files of submission ${tree} don't match its hash`);
   for (const path of files.keys()) {
-    if (toImportablePath(path) === null)
+    const isInProject = classifyProjectPath(path) === 'work' && validatePath(path) === null;
+    if (!isInProject && toImportablePath(path) === null)
       throw new Error(`submission ${tree} contains the invalid path ${path}`);
   }
   storeTree(files, trees);

@@ -122,8 +122,7 @@ export class Interviews {
         `The class's copy of a submitted file is missing: ${join(root, file)}`,
         `Copy the whole folder, or grade it again: npx course class grade ${formatOutOption(course.out)}`,
       );
-    const text = await course.readSubmittedFile(job!);
-    return [{ path: file, text }, ...(await course.readHelpers(job!))];
+    return course.readSolution(job!);
   }
 
   private describeMissingQuestions(exercise: string): string[] {

@@ -1,5 +1,6 @@
 import type { ResultRecord } from '../../grader/index.ts';
 import { wording as reportWords } from '../../grader/index.ts';
+import { isProject } from '../assignment/project.ts';
 import type { GradebookCell } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 
@@ -13,10 +14,12 @@ export function describeCauses(
   record: ResultRecord | null,
 ): string[] {
   const isMissing = cell.job === null;
+  // A project's hold says for itself what comes next.
+  const retry = isProject({ id: cell.exercise }) ? '' : ' `class grade` will retry it.';
   return [
     isMissing && learner.problem !== null && `The upload couldn't be read: ${learner.problem}`,
     isMissing && learner.remarks.length > 0 && `Left out:\n${learner.remarks.join('\n')}`,
-    cell.aside !== null && `Set aside: ${cell.aside}. \`class grade\` will retry it.`,
+    cell.aside !== null && `Set aside: ${cell.aside}.${retry}`,
     record?.problem && reportWords.problem(record.problem),
     cell.status === 'waiting' && "This hasn't been graded yet. Run `class grade` again.",
     cell.held && 'This grade is on hold. Answer the question about this student.',

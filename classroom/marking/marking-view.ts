@@ -1,20 +1,20 @@
 // Builds the JSON for the browser page on which teachers mark work by hand: `ClassView` for the
 // student list, and `WorkView` for one student's exercise. In both, `of` is the maximum points, and
 // `isDecided` means that the grade is no longer pending.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { publicFiles } from '../../exercises/index.ts';
+
 import { findStudentLines } from '../../exercises/stub-updates/index.ts';
 import { formatFailure, getGroupRows, listFailures } from '../../grader/index.ts';
 import { CommentedFiles } from '../adjustments/commented-files.ts';
 import { findLearnerCell } from '../adjustments/find-learner-row.ts';
 import { splitLines } from '../adjustments/find-line.ts';
 import { type HistoryEntry, readHistory } from '../adjustments/history.ts';
+import { isProject } from '../assignment/project.ts';
 import { listNameVariants } from '../common/normalize.ts';
 import { getUploadId, needsMarking } from '../gradebook/add-marking.ts';
 import { type GradebookCell, isDecided, listAllGroups, takesPenalty } from '../gradebook/cell.ts';
 import type { GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
+import { getStub } from '../intake/exercise-files/stubs.ts';
 import type { OpenedClass } from '../opened-class.ts';
 import {
   explainWithheldPoints,
@@ -200,10 +200,13 @@ export async function getWorkView(
   const lostComments = await files.listLost([{ ...row, cells: [cell] }]);
   const fullRecord = cell.job === null ? null : await course.store.data.getRecord(cell.job);
   const part = { exercise: course.exercise(exercise), cell, record: fullRecord };
-  const stub = readFileSync(join(part.exercise.dir, publicFiles.stub), 'utf8');
+  const stub = getStub(part.exercise).text;
   const history = await readHistory(course, [row.learner.id]);
   const record = getVisibleRecord(part);
+  // The failure behind a project's hold helps the teacher to set its points.
+  const heldRecord = isProject(part.exercise) ? fullRecord : null;
   const code = cell.job === null ? [] : await readCode(course, cell.job);
+  const hasHelpers = cell.job !== null && code !== undefined && !isProject(part.exercise);
   const withheld = explainWithheldPoints(part);
   const notes = [...listGeneralNotes(row), ...listExerciseNotes(row, part)];
   return {
@@ -241,7 +244,7 @@ export async function getWorkView(
     withheld,
     notes: notes.filter((note) => !withheld.includes(note)),
     code: code ?? [],
-    helpers: cell.job === null ? [] : await course.readHelpers(cell.job),
+    helpers: hasHelpers ? (await course.readSolution(cell.job)).slice(1) : [],
     own: findStudentLines(splitLines(stub), code ?? []),
     comments: Object.fromEntries(comments.map(({ line, text }) => [line, text])),
     groups: record
@@ -259,7 +262,7 @@ export async function getWorkView(
           },
         )
       : [],
-    failures: listFailures(record?.tests ?? []).map((test) => ({
+    failures: listFailures((record ?? heldRecord)?.tests ?? []).map((test) => ({
       title: `${test.group}: ${test.name}`,
       text: formatFailure(test),
     })),

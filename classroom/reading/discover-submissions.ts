@@ -1,6 +1,7 @@
 import type { Exercise } from '../../exercises/index.ts';
 import { Answers } from '../assignment/answers.ts';
 import type { Assignment } from '../assignment/assignment.ts';
+import { isProject } from '../assignment/project.ts';
 import { RosterIndex } from '../assignment/roster-index.ts';
 import type { RosterLearner } from '../assignment/roster-learner.ts';
 import { AnsweredEntries } from '../discovery/answered-entries.ts';
@@ -195,13 +196,18 @@ async function labelAllEntries(
     answers,
     knownNames,
   }: DiscoveryOptions & { answers: Answers },
-  { title, clockZone: timeZone = null }: Assignment,
+  { title, clockZone: timeZone = null, exercises: assigned }: Assignment,
   answered: AnsweredEntries,
 ): Promise<{ labels: EntryLabel[]; skipped: string[]; ignored: string[] }> {
   const isAnswered = ({ name }: SubmissionEntry) =>
     isIgnored(name, answers) || findAssignee(name, roster, answers) !== undefined;
   const isKnown = (entry: SubmissionEntry) => knownNames?.has(entry.name) || isAnswered(entry);
-  const clues = { ...createNameClues(roster, title, catalog), isAnswered, isKnown };
+  const projects = assigned.map(({ exercise }) => exercise).filter(isProject);
+  const clues = {
+    ...createNameClues(roster, title, [...catalog, ...projects]),
+    isAnswered,
+    isKnown,
+  };
   const { findLearner } = clues;
   const exercises = new Set(catalog.map(({ file }) => normalizeFileName(file)));
   const logins = new Set(roster?.map(({ id }) => id).filter((id) => /\p{L}/u.test(id)));

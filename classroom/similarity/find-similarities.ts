@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { publicFiles, secretFiles } from '../../exercises/index.ts';
 import { isSameCode } from '../../text/index.ts';
+import { getReferencePath, getStubPath } from '../assignment/project.ts';
 import { createCoauthorCheck } from '../authors/coauthors.ts';
 import { fileExists } from '../common/file-errors.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
@@ -99,12 +98,12 @@ async function comparePairs(
  * has none.
  */
 function readProvidedFiles(course: OpenedClass, id: string): { stub: string; reference: string } {
-  const { dir, answerKey } = course.exercise(id);
+  const exercise = course.exercise(id);
   const read = (path: string) =>
     fileExists(path) ? normalizeLineEndings(readFileSync(path, 'utf8')) : '';
   return {
-    stub: read(join(dir, publicFiles.stub)),
-    reference: read(join(answerKey, secretFiles.reference)),
+    stub: read(getStubPath(exercise)),
+    reference: read(getReferencePath(exercise)),
   };
 }
 

@@ -1,8 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, publicFiles, secretFiles } from '../../exercises/index.ts';
+import { type Exercise, secretFiles } from '../../exercises/index.ts';
 import { hashText, readBuilt, writeBuilt } from '../../grader/hosting.ts';
 import { scanComparedTokens } from '../../text/index.ts';
+import { getReferencePath, getStubPath } from '../assignment/project.ts';
 
 /**
  * A hash of a file's tokens. Null if the file adds too little to the stub for a match to mean
@@ -16,7 +17,7 @@ const builtPath = join('dist', 'answer-keys', 'fingerprints.json.gz');
 
 /** Creates a function that fingerprints submissions for one exercise. */
 export function createFingerprinter({ dir }: Pick<Exercise, 'dir'>): (text: string) => Fingerprint {
-  const stub = listTokens(readFileSync(join(dir, publicFiles.stub), 'utf8'));
+  const stub = listTokens(readFileSync(getStubPath({ dir }), 'utf8'));
   const stubTrigrams = new Set(stub.map((_, index) => trigramAt(stub, index)));
   const placeholderCount = countPlaceholders(stub);
   return (text) => {
@@ -48,7 +49,7 @@ function fingerprintSolutions(exercise: Exercise): Fingerprint[] {
     .map((folder) => join(exercise.answerKey, folder))
     .filter(existsSync)
     .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)));
-  return [join(exercise.answerKey, secretFiles.reference), ...others]
+  return [getReferencePath(exercise), ...others]
     .filter((path) => path.endsWith('.ts') && existsSync(path))
     .map((path) => readFileSync(path, 'utf8'))
     .map(createFingerprinter(exercise));

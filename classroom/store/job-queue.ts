@@ -20,9 +20,17 @@ export interface Job extends NewJob {
   readonly tries: number;
 }
 
+/** Why work gets no grade until the teacher acts. */
+interface Hold {
+  /** What happened and what to do, without a final period. */
+  readonly reason: string;
+  /** Whether the next `class grade` tries again. */
+  readonly isRetried: boolean;
+}
+
 /** The result of one try at grading a job. */
 export type TryResult =
-  | { readonly record: ResultRecord }
+  | { readonly record: ResultRecord; readonly hold?: Hold }
   /** An internal failure, which says nothing about the student's work. */
   | { readonly failure: string };
 

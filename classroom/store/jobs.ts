@@ -15,9 +15,9 @@ export async function putJobs(database: Database, jobs: readonly NewJob[]): Prom
   await insertRows(database, 'jobs', columns, rows, 'on conflict do nothing');
 }
 
-/** SQL condition for jobs that were set aside after internal errors, without a verdict. */
+/** SQL condition for jobs that were set aside after inconclusive tries, without a verdict. */
 const failedInternallySql =
-  "state = 'done' and aside is not null and (status is null or status in ('error', 'not-gradable'))";
+  "state = 'done' and aside is not null and tries > 0 and (status is null or status in ('error', 'not-gradable'))";
 
 /** Requeues the jobs that were set aside after internal errors. */
 export async function retryFailedJobs(database: Database): Promise<void> {

@@ -16,9 +16,15 @@ export interface NextJobState {
 /**
  * Decides whether a job is finished or must be retried. A verdict finishes it. An internal error is
  * inconclusive, and so is a sandbox that exited unexpectedly, since something else may have killed
- * it. The third inconclusive try sets the job aside, with that try's verdict if it had one.
+ * it. The third inconclusive try sets the job aside, with that try's verdict if it had one. A
+ * hold sets it aside at once, and only counts as an inconclusive try if it's worth another.
  */
 export function getNextJobState(triesBefore: number, result: TryResult): NextJobState {
+  if ('record' in result && result.hold) {
+    const { reason, isRetried } = result.hold;
+    const record = { ...result.record, status: 'not-gradable' as const };
+    return { state: 'done', tries: isRetried ? triesBefore + 1 : 0, aside: reason, record };
+  }
   const retryReason = getRetryReason(result);
   if (retryReason === null && 'record' in result)
     return { state: 'done', tries: triesBefore, aside: null, record: result.record };

@@ -1,7 +1,8 @@
 import type { Exercise } from '../../exercises/index.ts';
-import { loadSuiteCode, type SandboxStrength, suggestIsolation } from '../../grader/hosting.ts';
+import { type SandboxStrength, suggestIsolation } from '../../grader/hosting.ts';
 import { courseVersion } from '../../grader/index.ts';
 import { graderVersion, toCourseVersion } from '../grading/grader-version.ts';
+import { loadSuiteHash } from '../grading/suite-hash.ts';
 import type { Job } from '../store/job-queue.ts';
 import type { ClassRequirements } from '../store/requirements.ts';
 
@@ -43,7 +44,7 @@ export async function checkJobSuite(
     throw new IncompatibleWorkerError(
       `it includes the exercise ${id}, which isn't in this course.`,
     );
-  if ((await loadSuiteCode(id, exercise.answerKey)).hash === suite) return;
+  if ((await loadSuiteHash(exercise)) === suite) return;
   throw new IncompatibleWorkerError(
     `the tests for ${id} are different here. Install the same course as on the computer that created the class. If the class has custom tests, pass its assignment: --assignment FILE`,
   );

@@ -2,6 +2,7 @@ import { decodeText } from '../../text/index.ts';
 import { SubmissionProblem } from '../engine/submission/submission-problem.ts';
 import { maxFileBytes } from '../max-file-size.ts';
 import { listRelativeImports, type RelativeImport } from './list-imports.ts';
+import { classifyProjectPath, isProjectEntry } from './project-paths.ts';
 import { type DirectoryEntry, foldName, type Resolution, resolveImport } from './resolve-import.ts';
 
 /** Access to a learner's files. Paths are relative and use `/`. */
@@ -37,9 +38,11 @@ export class SourceTree {
   /**
    * Decides which files make up the solution in `entry`. A file that is imported with the wrong
    * case belongs to it, so that a copy of the solution fails with the same message. `runtimeOnly`
-   * leaves out type-only imports, which can't affect a verdict.
+   * leaves out type-only imports, which can't affect a verdict. The final project's solution is
+   * its whole directory.
    */
   readSolution(entry: string, { runtimeOnly = false } = {}): Solution {
+    if (isProjectEntry(entry)) return this.readProject(entry);
     const solution = new Map([[entry, this.readFile(entry)]]);
     // The loop also visits the files that it adds.
     for (const { imports } of solution.values()) {
@@ -48,6 +51,19 @@ export class SourceTree {
       }
     }
     return solution;
+  }
+
+  private readProject(entry: string): Solution {
+    const paths = [entry, ...this.listProjectFiles(entry.replace(/[^/]+$/, '')).sort()];
+    return new Map(paths.map((path) => [path, { ...this.readFile(path), imports: [] }]));
+  }
+
+  private listProjectFiles(dir: string): string[] {
+    return this.source.list(dir).flatMap(({ name, kind }) => {
+      const path = `${dir}${name}${kind === 'directory' ? '/' : ''}`;
+      if (classifyProjectPath(path) !== 'work') return [];
+      return kind === 'directory' ? this.listProjectFiles(path) : path;
+    });
   }
 
   private readFile(file: string): SourceFile {

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import { maxLoadedBytes } from '../max-file-size.ts';
+import { isProjectEntry } from './project-paths.ts';
 import { listEntries, SourceTree } from './source-tree.ts';
 import { SubmissionFolder } from './submission-folder.ts';
 
@@ -53,7 +54,9 @@ export function readSolutionFiles(
  */
 export function hashSolution(tree: SourceTree, entry: string): string {
   const hash = createHash('sha256');
-  for (const { content, imports } of tree.readSolution(entry, { runtimeOnly: true }).values()) {
+  for (const [path, { content, imports }] of tree.readSolution(entry, { runtimeOnly: true })) {
+    // No imports record the names of a project's files.
+    if (isProjectEntry(entry)) hash.update(JSON.stringify(posix.relative(`/${entry}`, `/${path}`)));
     const bytes = content instanceof Error ? '' : content;
     const targets = imports
       .filter(({ isTypeOnly }) => !isTypeOnly)

@@ -8,16 +8,19 @@ import {
   roundPoints,
 } from '../../classroom/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
-import type { ResultRecord } from '../../grader/index.ts';
-import { getMessages, t, withMessages } from '../../text/messages.ts';
+import { projectDir, projectEntry, type ResultRecord } from '../../grader/index.ts';
+import { getMessages, plural, t, withMessages } from '../../text/messages.ts';
 import {
   formatEarnedPoints,
+  hasScore,
   listRequiredExercises,
   type Score,
   type Scores,
   scoreAssignment,
+  separateProject,
 } from '../plan/assignment-status.ts';
 import { assignmentMessages } from '../plan/wording.ts';
+import { describeLeftOut, type ProjectContents } from './collect-project.ts';
 
 /** An exercise to submit. `record` is null if the learner hasn't started it. */
 export interface HandInPart {
@@ -33,6 +36,8 @@ export interface HandInDetails {
   /** The submitter's name, or empty if they didn't give one. */
   readonly from: string;
   readonly parts: readonly HandInPart[];
+  /** Only set if the final project is assigned. */
+  readonly project?: ProjectContents | undefined;
   readonly goals: GoalReport;
   readonly now: Date;
   readonly courseVersion: string;
@@ -47,15 +52,18 @@ export function describeHandIn(details: HandInDetails): {
   translation: string;
   scores: HandInScore[];
 } {
-  const { assignment, parts } = details;
+  const { assignment, parts, project } = details;
   const verdictOf = ({ id }: Exercise) =>
     parts.find(({ exercise }) => exercise.id === id)?.record ?? null;
-  const scores = assignment && scoreAssignment(assignment, verdictOf);
+  const scores = assignment && scoreAssignment(separateProject(assignment), verdictOf);
   return {
     // The text goes into the archive, which must not depend on the learner's language.
     text: withMessages(undefined, () => formatHandIn(details, scores)),
     translation: formatHandIn(details, scores),
-    scores: parts.map((part) => scorePart(part, scores)),
+    scores: [
+      ...parts.map((part) => scorePart(part, scores)),
+      ...(project ? [scoreProject(project)] : []),
+    ],
   };
 }
 
@@ -85,12 +93,17 @@ function scorePart(
   return { file, outcome: 'graded', points: points.worth > 0 ? points : null };
 }
 
+/** `hand-in` doesn't run the project, so it only records whether the archive has one. */
+function scoreProject({ isStarted }: ProjectContents): HandInScore {
+  return { file: projectEntry, outcome: isStarted ? 'graded' : 'missing', points: null };
+}
+
 function getPoints(record: ResultRecord, assigned: Score | undefined): Score {
   return assigned ?? { earned: record.points, worth: record.maxPoints };
 }
 
 function formatHandIn(
-  { assignment, from, parts, goals, now, courseVersion }: HandInDetails,
+  { assignment, from, parts, project, goals, now, courseVersion }: HandInDetails,
   scores: Scores | null,
 ): string {
   const width = Math.max(...parts.map(({ exercise }) => exercise.file.length));
@@ -106,8 +119,12 @@ function formatHandIn(
     ...(from ? [formatSignature(from)] : []),
     '',
     ...parts.map((part) => `  ${part.exercise.file.padEnd(width)}  ${formatStatus(part)}`),
+    ...(project
+      ? [`  ${`${projectDir}/`.padEnd(Math.max(0, width))}  ${formatProjectStatus(project)}`]
+      : []),
     '',
-    ...(assignment && scores
+    ...(project?.isStarted ? describeLeftOut(project) : []),
+    ...(assignment && scores && hasScore(separateProject(assignment))
       ? [
           t('You have {points}. {rule}', {
             points: formatEarnedPoints(scores),
@@ -132,6 +149,15 @@ function formatPartStatus({ record, isIncluded }: HandInPart, score: Score | und
   return isIncluded
     ? t("included, but doesn't run: {reason}", { reason })
     : t('left out: {reason}', { reason });
+}
+
+function formatProjectStatus({ isStarted, files }: ProjectContents): string {
+  if (!isStarted) return t('missing: not started');
+  return plural(
+    '{count} file, which your teacher will grade',
+    '{count} files, which your teacher will grade',
+    files.length,
+  );
 }
 
 function formatDeadline(dueMs: number, now: Date): string {

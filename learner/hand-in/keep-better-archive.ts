@@ -7,6 +7,7 @@ import {
   parseRecordedScores,
   parseSignature,
 } from '../../classroom/index.ts';
+import { projectEntry } from '../../grader/index.ts';
 import { t } from '../../text/messages.ts';
 import { withDiskErrors } from '../disk/disk-errors.ts';
 import { formatEarnedPoints } from '../plan/assignment-status.ts';
@@ -58,7 +59,8 @@ function getRank({ outcome, points }: HandInScore): number {
   return outcome === 'missing' ? -1 : 0;
 }
 
-function formatScore({ outcome, points }: HandInScore): string {
+function formatScore({ file, outcome, points }: HandInScore): string {
+  if (file === projectEntry && outcome === 'graded') return t('archive::included');
   if (outcome === 'graded') return formatEarnedPoints(points ?? { earned: 0, worth: 0 });
   return outcome === 'missing' ? t('archive::missing') : t("archive::doesn't run");
 }

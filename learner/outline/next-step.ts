@@ -101,7 +101,7 @@ function listCourseSteps(
 /** Nothing follows an assignment, because only the teacher knows what comes next. */
 function listAssignmentSteps(
   outline: Outline,
-  { items, required }: ResolvedAssignment,
+  { items, required, projectPoints }: ResolvedAssignment,
   progress: Progress,
 ): PathStep[] {
   // The warm-up introduces the tools, so it keeps its place even if it earns no points.
@@ -118,6 +118,7 @@ function listAssignmentSteps(
   const failing = items.filter(isExercise).filter(({ id }) => !isPassing(progress, id));
   return [
     ...listOpen(main, progress, isPassing),
+    ...(projectPoints === undefined ? [] : listOpen(listProjectSteps(outline), progress)),
     ...(endsCorePath(outline, required, progress) ? listFinale(outline, progress) : []),
     ...listOpen(steps.filter(isBonus), progress, isPassing),
     ...sortBySkip(failing, progress),

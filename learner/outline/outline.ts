@@ -31,6 +31,8 @@ export interface Outline {
 
 /** An assignment, resolved against the outline and the current date. */
 export interface ResolvedAssignment extends Assignment {
+  /** What the final project is worth, if it's assigned. It isn't among the `exercises`. */
+  readonly projectPoints?: number | undefined;
   /** Its lessons and exercises in working order. */
   readonly items: readonly OutlineItem[];
   /** The same, without the bonus exercises and the lessons that only they need. */

@@ -19,7 +19,7 @@ export type PathStep = TrackStep | MilestoneStep<'milestone'> | typeof projectSt
 /** A step of the core path, a milestone or an assignment. */
 export type TrackStep = OutlineItem | MilestoneStep<'checkpoint'>;
 
-/** The final project is a goal without a milestone, so nothing that teachers assign counts it. */
+/** The final project is a goal without a milestone. */
 export const projectStep = {
   kind: 'goal',
   id: finalProject.goal,

@@ -1,5 +1,5 @@
-import { type Assignment, roundPoints } from '../../classroom/index.ts';
-import type { Exercise } from '../../exercises/index.ts';
+import { type Assignment, isProject, roundPoints } from '../../classroom/index.ts';
+import { type Exercise, finalProject } from '../../exercises/index.ts';
 import { type ResultRecord, scoreFraction } from '../../grader/index.ts';
 import { quoteShellArg, sum } from '../../platform/index.ts';
 import { getMessages, joinItems, joinSentences, plural, t } from '../../text/messages.ts';
@@ -13,7 +13,7 @@ import {
   type ResolvedAssignment,
 } from '../outline/outline.ts';
 import { isSkipped } from '../progress/decisions.ts';
-import type { Progress } from '../progress/progress-state.ts';
+import { isReached, type Progress } from '../progress/progress-state.ts';
 import { assignmentMessages } from './wording.ts';
 
 /** Looks up an exercise's current verdict, or null if it has none. */
@@ -30,6 +30,28 @@ export interface Score {
 /** An assignment's total score, plus each exercise's score by id. */
 export interface Scores extends Score {
   readonly exercises: ReadonlyMap<string, Score>;
+}
+
+/** Takes the final project out of an assignment's exercises, because to a learner it's a goal. */
+export function separateProject<Rules extends Pick<Assignment, 'exercises'>>(
+  assignment: Rules,
+): Rules & Pick<ResolvedAssignment, 'projectPoints'> {
+  const project = assignment.exercises.find(({ exercise }) => isProject(exercise));
+  if (!project) return assignment;
+  const exercises = assignment.exercises.filter((each) => each !== project);
+  return { ...assignment, exercises, projectPoints: project.points };
+}
+
+/** Only the teacher's computer awards points for the final project. */
+export function hasScore({
+  exercises,
+  projectPoints,
+}: Pick<ResolvedAssignment, 'exercises' | 'projectPoints'>): boolean {
+  return exercises.length > 0 || projectPoints === undefined;
+}
+
+function needsProject({ projectPoints }: ResolvedAssignment, progress: Progress): boolean {
+  return projectPoints !== undefined && !isReached({ name: finalProject.goal }, progress);
 }
 
 /** An exercise worth 0 points is a bonus, unless the whole assignment is ungraded practice. */
@@ -106,7 +128,7 @@ export function isReadyToHandIn(
   { assignment }: Pick<Outline, 'assignment'>,
   progress: Progress,
 ): boolean {
-  if (!assignment?.isActive) return false;
+  if (!assignment?.isActive || needsProject(assignment, progress)) return false;
   return listUnfinished(assignment, progress).every(
     (item) => !isExercise(item) || isSkipped(progress, item),
   );
@@ -143,10 +165,12 @@ export function listLateWork(outline: Outline, progress: Progress): LateWork[] {
 export function describeRemainingWork(assignment: ResolvedAssignment, progress: Progress): string {
   if (!assignment.isActive)
     return t('Its deadline has passed, so the course continues without it.');
-  if (assignment.goals?.length && assignment.exercises.length === 0)
-    return t('Work on the goals, then report them: npx course hand-in');
   const unfinished = listUnfinished(assignment, progress);
   const exercises = unfinished.filter(({ kind }) => kind === 'exercise').length;
+  if (exercises === 0 && needsProject(assignment, progress))
+    return t('Work on the final project, then submit it: npx course hand-in');
+  if (assignment.goals?.length && assignment.exercises.length === 0)
+    return t('Work on the goals, then report them: npx course hand-in');
   if (exercises === 0) return assignmentMessages.handIn;
   if (isReadyToHandIn({ assignment }, progress))
     return plural(
@@ -175,13 +199,16 @@ export function formatAssignmentLines(
   const { assignment, assignmentChoice, assignmentError } = outline;
   if (!assignment) return assignmentError ? [assignmentError] : [];
   const score = formatEarnedPoints(scoreAssignment(assignment, getVerdict));
-  const { title, count } = assignment;
+  const { title, count, projectPoints } = assignment;
   const deadline = formatDeadline(assignment);
   return [
     deadline
       ? t('Assignment "{title}", {deadline}', { title, deadline })
       : t('Assignment "{title}"', { title }),
-    joinSentences([t('You have {score}.', { score }), assignmentMessages.counts[count]]),
+    ...(hasScore(assignment)
+      ? [joinSentences([t('You have {score}.', { score }), assignmentMessages.counts[count]])]
+      : []),
+    ...(projectPoints === undefined ? [] : [assignmentMessages.project(projectPoints)]),
     describeRemainingWork(assignment, progress),
     ...listLateWork(outline, progress).flatMap(({ heading, command, items }) => [
       heading,

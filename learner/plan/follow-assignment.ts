@@ -1,11 +1,12 @@
 import { join } from 'node:path';
 import type { Assignment } from '../../classroom/index.ts';
+import { finalProject } from '../../exercises/index.ts';
 import { joinItems, t } from '../../text/messages.ts';
 import { mirrorAssignments } from '../mirror/sync-mirror.ts';
 import { listAssignedItems } from '../outline/assigned-items.ts';
 import type { CourseOutline } from '../outline/course-outline.ts';
 import type { Outline, OutlineItem } from '../outline/outline.ts';
-import { listRequiredExercises } from './assignment-status.ts';
+import { listRequiredExercises, separateProject } from './assignment-status.ts';
 import { findAssignments } from './find-assignment.ts';
 
 /** How long an assignment stays active after its deadline if it doesn't set `closesAfterDays`. */
@@ -48,15 +49,18 @@ export async function followAssignment(course: CourseOutline, dir: string): Prom
 }
 
 /** Returns the outline with the assignment resolved as of `nowMs`. */
-export function withAssignment(outline: Outline, assignment: Assignment, nowMs: number): Outline {
-  const { lessons = [], goals = [], dueMs, late } = assignment;
+export function withAssignment(outline: Outline, file: Assignment, nowMs: number): Outline {
+  const assignment = separateProject(file);
+  const { goals = [], dueMs, late, projectPoints } = assignment;
+  const projectLessons = projectPoints === undefined ? [] : [finalProject.lesson];
+  const lessons = [...(assignment.lessons ?? []), ...projectLessons];
   const listItems = (exercises: Assignment['exercises']): OutlineItem[] =>
     listAssignedItems(outline, {
       lessons,
       exercises: exercises.map(({ exercise }) => exercise.id),
     });
   const items = listItems(assignment.exercises);
-  const required = listItems(listRequiredExercises(assignment));
+  const required = listItems(listRequiredExercises(file));
   const lateDays = dueMs === null ? 0 : (nowMs - dueMs) / dayMs;
   const hasWork = items.length + goals.length > 0;
   const isActive = hasWork && lateDays <= (late?.closesAfterDays ?? defaultLateDays);

@@ -9,6 +9,11 @@ export const assignmentMessages = {
     return t('Your assignment is done. To submit it: npx course hand-in');
   },
   goal: (name: string) => t('  goal      npx course cluster goal {name}  (no points)', { name }),
+  project: (points: number) =>
+    t(
+      'The final project is worth {points} points, which your teacher awards. To test it: npx course cluster goal concierge',
+      { points },
+    ),
   get counts(): Record<ScoringMode, string> {
     return {
       tests: t('Each passing test earns points.'),

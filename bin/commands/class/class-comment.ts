@@ -5,6 +5,7 @@ import {
   formatLearners,
   type GradebookRow,
   getCell,
+  projectExercise,
 } from '../../../classroom/index.ts';
 import { readCatalog } from '../../../exercises/index.ts';
 import { courseRoot } from '../../../grader/index.ts';
@@ -37,7 +38,10 @@ export async function classComment(
 ): Promise<void> {
   const [first = '', line = '', text = ''] = args;
   if (args.length === 3) return commentLine({ learner, exercise: first, line, text }, options);
-  if (args.length === 1 && !readCatalog(courseRoot).some(({ id }) => id === first))
+  if (
+    args.length === 1 &&
+    ![...readCatalog(courseRoot), projectExercise].some(({ id }) => id === first)
+  )
     return commentOverall(learner, first, options);
   throw new ClassInputError(
     `The comment is incomplete: ${JSON.stringify([learner, ...args].join(' '))}.`,

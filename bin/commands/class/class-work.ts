@@ -65,5 +65,5 @@ async function listExercises(assignment: string | undefined) {
   if (!assignment) return catalog;
   const { exercises } = await readAssignment(await readAssignmentFile(assignment), catalog);
   const customized = new Map(exercises.map(({ exercise }) => [exercise.id, exercise]));
-  return catalog.map((exercise) => customized.get(exercise.id) ?? exercise);
+  return [...catalog.filter(({ id }) => !customized.has(id)), ...customized.values()];
 }

@@ -1,4 +1,6 @@
 import type { Exercise } from '../../../exercises/index.ts';
+import { isProjectCode } from '../../../grader/index.ts';
+import { listAssignable, projectExercise } from '../../assignment/project.ts';
 import type { Branch } from '../inventory.ts';
 import { type ExerciseMatches, hasStarted, matchExerciseFiles } from './match-exercise-files.ts';
 
@@ -13,7 +15,7 @@ export function findWorkOnOtherBranches(
 ): ReadonlyMap<string, Branch> {
   const branchByExercise = new Map<string, Branch>();
   for (const branch of branches) {
-    for (const id of branch.exercises ?? catalog.map((exercise) => exercise.id)) {
+    for (const id of branch.exercises ?? listAssignable(catalog).map((exercise) => exercise.id)) {
       if (!branchByExercise.get(id)?.exercises && !hasStarted(matches, id))
         branchByExercise.set(id, branch);
     }
@@ -27,7 +29,9 @@ export function listWork(
   texts: ReadonlyMap<string, string>,
 ): string[] {
   const matches = matchExerciseFiles(catalog, [...texts.keys()], (path) => texts.get(path)!);
-  return [...matches.files.keys(), ...matches.ambiguous.keys()].filter(
+  const ids = [...matches.files.keys(), ...matches.ambiguous.keys()].filter(
     (id) => !matches.untouched.has(id),
   );
+  // A project's `run` script isn't among these files if the graded branch has the same one.
+  return texts.keys().some(isProjectCode) ? [...new Set([...ids, projectExercise.id])] : ids;
 }

@@ -1,7 +1,9 @@
 import type { Exercise } from '../../../exercises/index.ts';
 import { hashSolution, SourceTree } from '../../../grader/index.ts';
+import { projectExercise } from '../../assignment/project.ts';
 import { assignRoles, type Candidate, matchRank } from './assign-roles.ts';
 import { getExportedNames } from './exported-names.ts';
+import { matchProjects } from './match-projects.ts';
 import { normalizeFileName } from './normalize-file-name.ts';
 import { getStub, isUnchangedStub } from './stubs.ts';
 import { validateSourceText } from './validate-source-text.ts';
@@ -15,7 +17,7 @@ export interface ExerciseMatches {
   readonly files: ReadonlyMap<string, string>;
   /** The hash of each of those files together with its imports. */
   readonly hashes: ReadonlyMap<string, string>;
-  /** Maps the path of each imported file that isn't an exercise to a file that needs it. */
+  /** Maps the path of each imported file that isn't an exercise, and of a project's, to a file that needs it. */
   readonly helpers: ReadonlyMap<string, string>;
   /** The exercises whose file is the unchanged stub. */
   readonly untouched: ReadonlySet<string>;
@@ -47,9 +49,11 @@ export function matchExerciseFiles(
   readText: (path: string) => string,
   tree: SourceTree = SourceTree.fromPaths(paths, (path) => Buffer.from(readText(path))),
 ): ExerciseMatches {
-  const prefix = findWorkspacePrefix(catalog, paths);
-  const lookalikes = paths.flatMap((path) => matchFile(path, catalog, prefix, readText) ?? []);
-  const { candidates, helpers, unrecognized } = assignRoles(paths, lookalikes, tree, readText);
+  const { entries, isUntouched, owners, strays } = matchProjects(paths, readText, tree);
+  const rest = paths.filter((path) => !owners.has(path) && !strays.includes(path));
+  const prefix = findWorkspacePrefix(catalog, rest);
+  const lookalikes = rest.flatMap((path) => matchFile(path, catalog, prefix, readText) ?? []);
+  const { candidates, helpers, unrecognized } = assignRoles(rest, lookalikes, tree, readText);
   const matches = {
     files: new Map(),
     untouched: new Set<string>(),
@@ -79,9 +83,16 @@ export function matchExerciseFiles(
     if (best.length === 1 && isUnchangedStub(text, exercise)) matches.untouched.add(exercise.id);
     if (best.length === 1 && rest.length > 0) matches.duplicates.set(exercise.id, rest);
   }
+  const { id: project } = projectExercise;
+  if (entries.length > 1) matches.ambiguous.set(project, entries);
+  else if (entries.length === 1) matches.files.set(project, entries[0]);
+  else if (strays.length > 0) matches.invalid.set(project, { path: strays[0], reason: noScript });
+  if (isUntouched) matches.untouched.add(project);
   const hashes = new Map(Array.from(matches.files, ([id, path]) => [id, hashSolution(tree, path)]));
-  return { ...matches, hashes, helpers, unrecognized };
+  return { ...matches, hashes, helpers: new Map([...helpers, ...owners]), unrecognized };
 }
+
+const noScript = `there is no script ${projectExercise.file} to start it`;
 
 function matchFile(
   path: string,

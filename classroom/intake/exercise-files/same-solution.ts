@@ -1,6 +1,8 @@
 // Decides whether a change to a solution is new work. It compares syntax trees, because `isSameCode`
 // can't tell types from code, or see where a line break ends a statement.
-import { join } from 'node:path';
+
+import { join, relative } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { type AnyNode, parse } from 'acorn';
 import type { Exercise } from '../../../exercises/index.ts';
 import {
@@ -13,19 +15,23 @@ import {
 import { stripTypes } from '../../../grader/hosting.ts';
 import { courseRoot, MachineFault, maxFileBytes, type SourceTree } from '../../../grader/index.ts';
 import { decodeText, isSameCode } from '../../../text/index.ts';
+import { isProject } from '../../assignment/project.ts';
 import { hashBytes } from '../hash-tree.ts';
 
 type Solution = ReturnType<SourceTree['readSolution']>;
 
 /**
  * Returns whether two versions of a solution differ only in comments, formatting, types, and the
- * changes to the stub that `course update` merges in.
+ * changes to the stub that `course update` merges in. A project can be in any language, so its files
+ * have to be the same, byte for byte.
  */
 export async function isSameSolution(
   older: Solution,
   newer: Solution,
   exercise: Exercise,
 ): Promise<boolean> {
+  if (isProject(exercise))
+    return isDeepStrictEqual(listProjectFiles(older), listProjectFiles(newer));
   const before = listTexts(older);
   const after = listTexts(newer);
   if (!before || !after || describeImports(older) !== describeImports(newer)) return false;
@@ -38,6 +44,11 @@ export async function isSameSolution(
     if ((await hashSyntaxTree(text)) === hash) return true;
   }
   return false;
+}
+
+function listProjectFiles(project: Solution): unknown[] {
+  const [entry] = project.keys();
+  return Array.from(project, ([path, { content }]) => [relative(entry!, path), content]);
 }
 
 /** Returns null if the grader would reject a file, which removing its comments might fix. */

@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Exercise, publicFiles } from '../../../exercises/index.ts';
+import type { Exercise } from '../../../exercises/index.ts';
 import {
   isSameStub,
   listStubVersions,
   readStubHistory,
   stubHistoryFile,
 } from '../../../exercises/stub-updates/index.ts';
+import { getStubPath, projectExercise } from '../../assignment/project.ts';
 import { getExportedNames } from './exported-names.ts';
 
 /** The starter file that students get for an exercise. */
@@ -21,7 +22,7 @@ const stubsByDir = new Map<string, Stub>();
 export function getStub({ dir }: Pick<Exercise, 'dir'>): Stub {
   const cached = stubsByDir.get(dir);
   if (cached) return cached;
-  const text = readFileSync(join(dir, publicFiles.stub), 'utf8');
+  const text = readFileSync(getStubPath({ dir }), 'utf8');
   const stub = { text, exports: getExportedNames(text) };
   stubsByDir.set(dir, stub);
   return stub;
@@ -41,6 +42,7 @@ const distinctStubsByDir = new Map<string, readonly string[]>();
 function listDistinctStubs(exercise: Pick<Exercise, 'dir' | 'file'>): readonly string[] {
   const cached = distinctStubsByDir.get(exercise.dir);
   if (cached) return cached;
+  if (exercise.file === projectExercise.file) return [getStub(exercise).text];
   const history = readStubHistory(join(exercise.dir, '..', '..', stubHistoryFile));
   const stubs = [getStub(exercise).text];
   for (const version of listStubVersions(history, exercise.file)) {

@@ -1,4 +1,4 @@
-import { toolFolders } from '../../../grader/index.ts';
+import { classifyProjectPath, toolFolders } from '../../../grader/index.ts';
 import { getFileKind } from '../entry.ts';
 import { listWork } from '../exercise-files/find-work-on-other-branches.ts';
 import type { FileSink } from '../file-collector.ts';
@@ -12,17 +12,22 @@ const maxBranches = 100;
 
 /**
  * Records the work in a repository that won't be graded, because it's only on another
- * branch or in a commit that wasn't checked out. `entries` are HEAD's, and `gradedIds` are the blob
- * ids of the graded files.
+ * branch or in a commit that wasn't checked out. `entries` are HEAD's, `ids` are the blob ids of
+ * the graded files, and `prefix` is what their paths gain when they're stored.
  */
 export async function collectBranchFiles(
   { git, head, branches }: Repository,
   entries: readonly TreeEntry[],
-  gradedIds: readonly string[],
+  { ids, prefix }: { readonly ids: readonly string[]; readonly prefix: string },
   files: FileSink,
 ): Promise<void> {
-  const seen = new Set(gradedIds);
-  const isUnseen = (entry: TreeEntry) => !seen.has(entry.id) && isTypeScript(entry);
+  const seen = new Set(ids);
+  const isInProject = ({ kind, path }: TreeEntry) =>
+    files.history?.collectsProject === true &&
+    kind === 'file' &&
+    classifyProjectPath(prefix + path) === 'work';
+  const isUnseen = (entry: TreeEntry) =>
+    !seen.has(entry.id) && (isTypeScript(entry) || isInProject(entry));
   const names = new Map([[head, 'HEAD']]);
   for (const { commit, name } of branches) {
     if (commit !== head) names.set(commit, name.replace(/^refs\/\w+\//, ''));
@@ -35,6 +40,7 @@ export async function collectBranchFiles(
           git,
           index === 0 ? entries.filter(isUnseen) : await listTree(git, commit, isUnseen),
           seen,
+          prefix,
         );
     } catch (error) {
       assertUnreadable(error);
@@ -49,13 +55,14 @@ async function readUnseen(
   git: Git,
   unseen: readonly TreeEntry[],
   seen: Set<string>,
+  prefix: string,
 ): Promise<Map<string, string> | null> {
   if (unseen.length > intakeLimits.files) return null;
   const sizes = await readSizes(git, unseen);
   if (sizes.includes(undefined)) return null;
   const texts = new Map<string, string>();
   for (const { path, id } of unseen.filter((_, index) => sizes[index]! <= intakeLimits.fileBytes))
-    texts.set(path, (await readObject(git, id)).toString());
+    texts.set(prefix + path, (await readObject(git, id)).toString());
   for (const { id } of unseen) seen.add(id);
   return texts;
 }

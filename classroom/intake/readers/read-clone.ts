@@ -29,7 +29,7 @@ export async function readClone(root: string, files: FileSink): Promise<SourcedT
         if (kind === 'submodule' && listDirNames(join(root, path)).length === 0)
           files.skip(path, submoduleAdvice);
       }
-      await collectBranchFiles(repository, entries, status.ids, files);
+      await collectBranchFiles(repository, entries, status, files);
       if (!status.isModified) time = status.time;
     },
   );

@@ -33,8 +33,8 @@ export async function readHead(repository: Repository, files: FileSink): Promise
     return storedPath === null ? [] : [{ storedPath, id }];
   });
   for (const { storedPath, id } of wanted) checkout.sink.add(storedPath, await readObject(git, id));
-  const { time } = await checkout.recordCommits(repository, entries, '');
-  await collectBranchFiles(repository, entries, ids, files);
+  const { time, prefix } = await checkout.recordCommits(repository, entries, '');
+  await collectBranchFiles(repository, entries, { ids, prefix }, files);
   return time;
 }
 

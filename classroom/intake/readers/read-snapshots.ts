@@ -1,4 +1,4 @@
-import { SourceTree } from '../../../grader/index.ts';
+import { classifyProjectPath, SourceTree } from '../../../grader/index.ts';
 import { decodeText } from '../../../text/index.ts';
 import { classifyPath } from '../classify-path.ts';
 import type { CommitHistory, Snapshot, Versions } from '../commit-history.ts';
@@ -14,15 +14,17 @@ import { type SourceBlob, SourceFolder } from './source-folder.ts';
 
 /**
  * Reads the solutions in the last commit up to the deadline and in the later ones. `isModified` says
- * whether there are uncommitted changes, without which a lone commit is of no interest.
+ * whether there are uncommitted changes, without which a lone commit is of no interest. Every path
+ * gets `prefix`.
  */
 export async function readSnapshots(
   { git, head }: Repository,
   history: CommitHistory | undefined,
   isModified: boolean,
+  prefix: string,
 ): Promise<Versions<Omit<Snapshot, 'getTime'>>> {
   if (!history || history.sinceMs === Infinity) return { snapshots: [], missing: [] };
-  const root = new SourceFolder(git);
+  const root = new SourceFolder(git, history.collectsProject, prefix);
   const snapshots: Omit<Snapshot, 'getTime'>[] = [];
   const missing = new Set<string>();
   let previous = new Map<string, SourceBlob>();
@@ -65,11 +67,12 @@ async function listReadable(
 async function readSolutions(
   git: Git,
   files: ReadonlyMap<string, SourceBlob>,
-  { assigned, catalog }: CommitHistory,
+  { assigned, catalog, collectsProject }: CommitHistory,
 ): Promise<Snapshot['files']> {
   const names = new Set(catalog.map(getNormalizedName));
+  const isInProject = (path: string) => collectsProject && classifyProjectPath(path) === 'work';
   const candidates = [...files.keys()]
-    .filter((path) => 'keep' in classifyPath(path))
+    .filter((path) => 'keep' in classifyPath(path) || isInProject(path))
     .filter((path, index) => index < intakeLimits.files || names.has(normalizeFileName(path)));
   const needed = new Set(candidates.map((path) => files.get(path)!));
   const read = (path: string): Buffer => {

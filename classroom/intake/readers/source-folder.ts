@@ -1,4 +1,5 @@
-import { toImportablePath } from '../classify-path.ts';
+import { classifyProjectPath } from '../../../grader/index.ts';
+import { toImportablePath, validatePath } from '../classify-path.ts';
 import { IntakeProblem } from '../intake-problem.ts';
 import { type Git, tooLargeMessage } from './git.ts';
 import { readObject } from './read-tree.ts';
@@ -6,7 +7,7 @@ import { readObject } from './read-tree.ts';
 /** Stops a crafted tree, which can have billions of paths. A diff would hold them all in memory. */
 const maxPaths = 50_000;
 
-/** A TypeScript file in a commit. */
+/** A file in a commit that may be part of a solution. */
 export interface SourceBlob {
   readonly path: string;
   readonly id: string;
@@ -25,7 +26,8 @@ export class SourceFolder {
 
   constructor(
     private readonly git: Git,
-    private readonly prefix = '',
+    private readonly collectsProject: boolean,
+    private readonly prefix: string,
   ) {}
 
   /** Lists the files in a tree, reading only what differs from the last one. Throws IntakeProblem. */
@@ -58,14 +60,19 @@ export class SourceFolder {
 
   #createChild(name: string, id: string): SourceFolder | SourceBlob | undefined {
     const isFolder = name.endsWith('/');
-    const path = toImportablePath(this.prefix + name + (isFolder ? '.ts' : ''));
+    const fullName = this.prefix + name;
+    const kind = this.collectsProject ? classifyProjectPath(fullName) : 'outside';
+    if (kind === 'omitted') return undefined;
+    if (kind === 'work' && !isFolder)
+      return validatePath(fullName) === null ? { path: fullName.normalize('NFC'), id } : undefined;
+    const path = toImportablePath(fullName + (isFolder ? '.ts' : ''));
     if (path === null) return undefined;
-    return isFolder ? new SourceFolder(this.git, this.prefix + name) : { path, id };
+    return isFolder ? new SourceFolder(this.git, this.collectsProject, fullName) : { path, id };
   }
 }
 
 /**
- * Yields a tree's `.ts` files and its folders, whose names get a slash. Each entry is stored as
+ * Yields a tree's regular files and its folders, whose names get a slash. Each entry is stored as
  * `<mode> <name>\0<binary id>`.
  */
 function* parseTree(tree: Buffer, idBytes: number): Generator<[name: string, id: string]> {
@@ -75,7 +82,7 @@ function* parseTree(tree: Buffer, idBytes: number): Generator<[name: string, id:
     const [, mode, name] = entry.exec(text) ?? [];
     if (!mode || !name) throw new IntakeProblem('one of its commits is damaged');
     const isFolder = /^0*40/.test(mode);
-    if (!isFolder && !(mode.startsWith('100') && name.endsWith('.ts'))) continue;
+    if (!isFolder && !mode.startsWith('100')) continue;
     const end = entry.lastIndex - idBytes - 1;
     const id = tree.toString('hex', end + 1, entry.lastIndex);
     yield [tree.toString('utf8', end - name.length, end) + (isFolder ? '/' : ''), id];

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { isProjectEntry, projectDir } from '../../../grader/index.ts';
 import type { FileSink } from '../file-collector.ts';
 import { intakeLimits } from '../intake-limits.ts';
 import { assertUnreadable, IntakeProblem } from '../intake-problem.ts';
@@ -24,6 +25,8 @@ interface Status {
   readonly isModified: boolean;
   /** The blob ids of its files. */
   readonly ids: readonly string[];
+  /** What its paths lack: the name of the project's directory, if the repository is a project. */
+  readonly prefix: string;
 }
 
 /**
@@ -106,7 +109,9 @@ export class WorkingCopies {
     const ids = files.map(({ content }) => listBlobIds(content, getObjectFormat(repository.head)));
     const isModified = ids.some((candidates) => !candidates.some((id) => headIds.has(id)));
     const { history } = this.#files;
-    const { snapshots, missing } = await readSnapshots(repository, history, isModified);
+    const isProject = files.some(({ name, path }) => name === `${root}run` && isProjectEntry(path));
+    const prefix = isProject ? `${projectDir}/` : '';
+    const { snapshots, missing } = await readSnapshots(repository, history, isModified, prefix);
     const oldIds = snapshots.flatMap((one) => one.files.map(({ id }) => id));
     const times = await readCommitTimes(
       repository,
@@ -122,7 +127,7 @@ export class WorkingCopies {
       files.map(({ path }) => path),
       { snapshots: snapshots.map((one) => ({ ...one, getTime: times.get })), missing },
     );
-    return { time: times.head, isModified, ids: ids.flat() };
+    return { time: times.head, isModified, ids: ids.flat(), prefix };
   }
 
   #list(root: string): WorkingFile[] {

@@ -1,3 +1,4 @@
+import { writeFiles } from '../../testing/write-archives.ts';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -165,6 +166,24 @@ describe.each(['sqlite', 'postgres'])('a class in %s', (kind) => {
         expect(listHeld(grades)).toEqual(listHeld(week.released));
         // The others have partial points, which depend on the tests of the day.
         expect(grades.slice(0, 2)).toEqual(week.released.slice(0, 2));
+      },
+    );
+
+    // No release stored these files, so it's as if they had been in the upload all along.
+    it(
+      'is regraded the same if an upload has a final project',
+      nightlyUnless(kind === 'sqlite' && release === releases.at(-1)),
+      async () => {
+        const regradeWith = async (files: Record<string, string>) => {
+          const week = await restoreWeek(release, kind);
+          writeFiles(join(week.dir, 'in/ada'), files);
+          await week.run(regrade);
+          const attempts = await week.run('attempt ada --out week');
+          const trees = readdirSync(join(week.out, 'submissions'));
+          return { grades: await week.exportGrades(), attempts, trees };
+        };
+        const project = { 'concierge/run': 'exec python3 main.py', 'concierge/main.py': 'a = 1' };
+        expect(await regradeWith(project)).toEqual(await regradeWith({}));
       },
     );
   });
