@@ -46,6 +46,7 @@ export function addClassCommands(program: Command, run: LazyAction): void {
       'the milestones to teach first after the core path, in order, such as operators,etcd; --weeks 3 lists them all',
       collectWords,
     )
+    .option('--project', 'follow the milestones, and make the last week the final project')
     .option(
       '--start <date>',
       "the first day of week 1; each assignment is due on its week's last day",

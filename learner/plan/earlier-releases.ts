@@ -48,7 +48,7 @@ const earlierReleases: readonly EarlierRelease[] = [
  * files from ones that a teacher has edited.
  */
 export function listEarlierAssignments(week: Week, rules: WeekRules): string[] {
-  if (week.milestones.length > 0) return [];
+  if (week.milestones.length > 0 || week.hasProject) return [];
   return earlierReleases.map(({ missingLessons, points, defaultCount }) =>
     formatAssignment(
       { ...week, lessons: week.lessons.filter((id) => !missingLessons.includes(id)) },

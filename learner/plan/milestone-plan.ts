@@ -1,3 +1,4 @@
+import { projectExercise } from '../../classroom/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import {
   isExercise,
@@ -5,6 +6,7 @@ import {
   listLaterMilestones,
   type Milestone,
   type Outline,
+  getProjectLessons,
 } from '../outline/outline.ts';
 import type { Period, Week } from './week.ts';
 
@@ -15,6 +17,8 @@ export interface PlanRequest {
   readonly length?: number | undefined;
   /** The later milestones to teach first, in order, by name or number. */
   readonly chosen: readonly string[];
+  /** Whether the final project takes the last week. */
+  readonly endsWithProject?: boolean | undefined;
 }
 
 /** Three core milestones take about as long as a later one. */
@@ -29,20 +33,32 @@ export function planMilestones(outline: Outline, request: PlanRequest): Week[] {
   const later = listLaterMilestones(outline);
   const chosen = resolveMilestones(outline, request.chosen);
   const groups = [...core, ...[...new Set([...chosen, ...later])].map((milestone) => [milestone])];
-  const { period, length = core.length + chosen.length } = request;
-  if (length > groups.length) {
+  const projectLength = request.endsWithProject ? 1 : 0;
+  const minLength = core.length + chosen.length + projectLength;
+  const maxLength = groups.length + projectLength;
+  const { period, length = minLength } = request;
+  if (length > maxLength) {
     throw new UsageError(
-      `--${period}s is ${length}, but the whole course takes ${groups.length} ${period}s.`,
-      `Use --${period}s ${groups.length}. To leave a ${period} free, add --skip with its date.`,
+      `--${period}s is ${length}, but the whole course takes ${maxLength} ${period}s.`,
+      `Use --${period}s ${maxLength}. To leave a ${period} free, add --skip with its date.`,
     );
   }
-  if (chosen.length > 0 && length < core.length + chosen.length) {
+  if (chosen.length > 0 && length < minLength - projectLength) {
     throw new UsageError(
       `--${period}s is ${length}, but the core path takes ${core.length} ${period}s, and each of your milestones takes one more.`,
-      `Use --${period}s ${core.length + chosen.length}, or choose fewer milestones.`,
+      `Use --${period}s ${minLength}, or choose fewer milestones.`,
     );
   }
-  return groups.slice(0, length).map((milestones, index) => toWeek(milestones, index + 1));
+  if (request.endsWithProject && length < minLength) {
+    throw new UsageError(
+      `--${period}s is ${length}, which leaves no ${period} for the final project.`,
+      `Use --${period}s ${minLength}, or leave out --project.`,
+    );
+  }
+  const weeks = groups
+    .slice(0, length - projectLength)
+    .map((milestones, index) => toWeek(milestones, index + 1));
+  return request.endsWithProject ? [...weeks, toProjectWeek(outline, length)] : weeks;
 }
 
 /** Lists milestones one per line, with the names that `--milestones` takes. */
@@ -90,6 +106,20 @@ function toWeek(milestones: readonly Milestone[], number: number): Week {
     items,
     goals: milestones.map(({ goal }) => goal),
     milestones,
+  };
+}
+
+function toProjectWeek(outline: Outline, number: number): Week {
+  const items = getProjectLessons(outline);
+  return {
+    number,
+    title: projectExercise.title,
+    lessons: items.map(({ id }) => id),
+    exercises: [projectExercise.id],
+    items,
+    goals: [],
+    milestones: [],
+    hasProject: true,
   };
 }
 

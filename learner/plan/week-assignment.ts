@@ -1,3 +1,4 @@
+import { projectExercise } from '../../classroom/index.ts';
 import type { ScoringMode } from '../../grader/index.ts';
 import { formatWeekTitle, type Period, type Week } from './week.ts';
 
@@ -25,12 +26,12 @@ const minutesPerPoint = 5;
  */
 export function formatAssignment(week: Week, rules: WeekRules): string {
   const { period, dueDay, timeZone, percentPerDay, attempts, count = 'tests' } = rules;
-  const points = week.items
-    .filter((item) => item.kind === 'exercise')
-    .map(({ id, exercise }) => [
-      id,
-      rules.points?.[id] ?? Math.ceil(exercise.minutes / minutesPerPoint),
-    ]);
+  const exercises = week.items.flatMap((item) => (item.kind === 'exercise' ? item.exercise : []));
+  if (week.hasProject) exercises.push(projectExercise);
+  const points = exercises.map(({ id, minutes }) => [
+    id,
+    rules.points?.[id] ?? Math.ceil(minutes / minutesPerPoint),
+  ]);
   const assignment = {
     title: formatWeekTitle(week, period),
     lessons: week.lessons,

@@ -1,3 +1,4 @@
+import { projectExercise } from '../../classroom/index.ts';
 import { sum } from '../../platform/index.ts';
 import { minutesLeft } from '../outline/active-path.ts';
 import type { AssignedIds } from '../outline/assigned-items.ts';
@@ -18,6 +19,8 @@ export interface Week extends AssignedIds {
   readonly goals: readonly string[];
   /** The milestones that it consists of. The plan by component has none. */
   readonly milestones: readonly Milestone[];
+  /** True for the week of the final project, which is among its `exercises` but not its `items`. */
+  readonly hasProject?: boolean;
 }
 
 /** Returns a title such as `Week 4: Write an operator`. */
@@ -26,7 +29,7 @@ export function formatWeekTitle({ number, title }: Week, period: Period): string
 }
 
 /** Returns the estimated time for a week and its checkpoints, rounded up to the next half hour. */
-export function estimateHours({ items, milestones }: Week): number {
+export function estimateHours({ items, milestones, hasProject }: Week): number {
   const minutes = minutesLeft(items, noProgress) + sum(milestones.map(getCheckpointMinutes));
-  return Math.ceil(minutes / 30) / 2;
+  return Math.ceil((minutes + (hasProject ? projectExercise.minutes : 0)) / 30) / 2;
 }

@@ -78,3 +78,20 @@ it('shows the names to choose from in a preview, and after an unknown name', asy
     err: expect.stringMatching(/operators +Write an operator/),
   });
 });
+
+it('ends a term with the final project, in a file that a class accepts', async () => {
+  expect((await plan(`${term} --weeks 5 --milestones etcd --project`)).code).toBe(0);
+  expect(readWeek(4).title).toContain('etcd');
+  expect(readWeek(5)).toMatchObject({
+    title: 'Week 5: Final project',
+    lessons: ['controllers/client-libraries'],
+    exercises: { concierge: 48 },
+  });
+  expect((await runCourseInProcess(root, ['class', 'assignment', weekPath(5)])).code).toBe(0);
+});
+
+it('gives the final project a week of its own', async () => {
+  expect((await plan('--project')).out).toContain('Week 4: Final project (about 4.5 h)');
+  expect((await plan('--weeks 15 --project')).out).toContain('Week 15: Final project');
+  expect((await plan('--weeks 3 --project')).err).toContain('no week for the final project');
+});

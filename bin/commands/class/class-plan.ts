@@ -28,6 +28,7 @@ interface PlanOptions extends TermOptions {
   readonly weeks?: number;
   readonly days?: number;
   readonly milestones?: readonly string[];
+  readonly project?: boolean;
   readonly start?: string;
   readonly dryRun?: boolean;
 }
@@ -37,14 +38,19 @@ interface PlanOptions extends TermOptions {
  * component is still the default, because teachers repeat their command in the middle of a term.
  */
 export async function classPlan(planOptions: PlanOptions): Promise<void> {
-  const { weeks: weekCount, days, milestones, start, dryRun, ...options } = planOptions;
+  const { weeks: weekCount, days, milestones, project, start, dryRun, ...options } = planOptions;
   const { outline, catalog } = await readCourseOutline(courseRoot);
   const goals = readGoals(courseRoot);
   const period: Period = days === undefined ? 'week' : 'day';
   const length = days ?? weekCount;
-  const followsMilestones = length !== undefined || milestones !== undefined;
+  const followsMilestones = length !== undefined || milestones !== undefined || project === true;
   const weeks = followsMilestones
-    ? planMilestones(outline, { period, length, chosen: milestones ?? [] })
+    ? planMilestones(outline, {
+        period,
+        length,
+        chosen: milestones ?? [],
+        endsWithProject: project,
+      })
     : readComponentPlan(courseRoot, outline, goals);
   const rules = await scheduleWeeks(weeks.length, period, start, options);
   if (rules && !dryRun) {
