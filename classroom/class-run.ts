@@ -13,6 +13,7 @@ import { rejectConflicts } from './assignment/answer-syntax.ts';
 import { Answers } from './assignment/answers.ts';
 import type { Assignment } from './assignment/assignment.ts';
 import { isDifferentAssignment } from './assignment/is-different-assignment.ts';
+import { isAssignedProject } from './assignment/project.ts';
 import { readRoster } from './assignment/roster.ts';
 import type { RosterLearner } from './assignment/roster-learner.ts';
 import { type AuthorAnswer, pickAuthorAnswers } from './authors/author-answers.ts';
@@ -366,7 +367,15 @@ export class ClassRun {
   get #excludedPaths(): string[] {
     const { out, assignment = this.#savedSetup?.assignment?.path } = this.request;
     const roster = this.#rosterFile?.path ?? out;
-    return [out, roster, ...this.#rosterCopies, assignment ?? out].map((path) => resolve(path));
+    // This is also needed before the assignment has been read.
+    const exercises = this.assignment?.exercises.map(({ exercise }) => exercise) ?? [];
+    const packages = exercises
+      .filter(isAssignedProject)
+      .map(({ packagesDir }) => packagesDir)
+      .filter((dir) => !existsSync(resolve(dir, 'run')));
+    return [out, roster, ...this.#rosterCopies, assignment ?? out, ...packages].map((path) =>
+      resolve(path),
+    );
   }
 
   /** Rejects `--answer` options that had no effect, and checks `--groups` against the roster. */

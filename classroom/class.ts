@@ -55,6 +55,7 @@ export interface GradeClassOptions {
   /** Set to false to leave alone the jobs that were set aside after internal errors. */
   readonly retry?: boolean | undefined;
   readonly progress?: (progress: ClassProgress) => void;
+  readonly onProjectProgress?: (text: string) => void;
   readonly signal?: AbortSignal;
 }
 
@@ -240,6 +241,7 @@ export class CourseClass extends AdjustableClass {
         if (outcome === 'done' || outcome === 'aside') done += 1;
         if (!submissions) options.progress?.({ all, done });
       },
+      onProjectProgress: options.onProjectProgress,
       signal: options.signal,
     }).finally(stop);
     return data.progress();

@@ -144,6 +144,7 @@ export {
   formatAssignmentLines,
   formatDeadline,
   formatEarnedPoints,
+  hasScore,
   isReadyToHandIn,
   listLateWork,
   type Scores,

@@ -1,10 +1,13 @@
 // Follows a final project from the learner's workspace to the teacher's gradebook.
+
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { readArchiveEntries } from '../../classroom/intake/readers/archive-entries.ts';
 import { projectExercise } from '../../classroom/index.ts';
+import { readArchiveEntries } from '../../classroom/intake/readers/archive-entries.ts';
 import { type Files, writeFiles } from '../../classroom/testing/write-archives.ts';
+import { findWorkspace, openProgress } from '../../learner/index.ts';
+import { markLessonRead } from '../../learner/progress/progress-state.ts';
 import { createTempDir } from '../../test/support/create-temp-dir.ts';
 import { runCourseInProcess } from '../testing/run-course-in-process.ts';
 
@@ -36,6 +39,10 @@ it("leads the learner to the project, and doesn't hand in an untouched one", asy
   const { out } = await run('list');
   expect(out).toContain('The final project is worth 40 points');
   expect(out).not.toMatch(/You have \d|assignment is done/);
+  const progress = openProgress(findWorkspace({ from: workspace }));
+  progress.update((old) => markLessonRead(old, 'controllers/client-libraries', 0));
+  const { nextStep } = JSON.parse((await run('list', '--json')).out);
+  expect(nextStep).toEqual({ kind: 'goal', id: 'concierge' });
   write({ 'package.json': '{}' });
   const { code, err } = await run('hand-in');
   expect([code, err]).toEqual([2, expect.stringContaining("You haven't started any exercise")]);
@@ -89,6 +96,7 @@ it('reaches a class, where the teacher can set its points and see copies', async
   writeFiles(folder, { 'week.json': assignment });
   const teach = (line: string) => runCourseInProcess(folder, `class ${line} --out week`.split(' '));
 
+  // The controller's package isn't installed.
   const graded = await teach('grade in --assignment week.json --sandbox auto');
   expect(graded.code).toBe(1);
   expect(graded.out).toMatch(/Could not be graded:\s+Ada/);

@@ -7,7 +7,7 @@ import { ClassInputError } from '../common/class-input-error.ts';
 import { fileExists } from '../common/file-errors.ts';
 import { type DateRules, parseDateTime } from './parse-date-time.ts';
 import { formatDidYouMean, parseValidatedJson } from './parse-validated-json.ts';
-import { isProject, listAssignable } from './project.ts';
+import { assignProject, isProject } from './project.ts';
 import { inferZoneFromDeadline, isTimeZone } from './time-zone.ts';
 import { readTypedDate } from './typed-date.ts';
 
@@ -254,7 +254,7 @@ function resolveExercises(
 }
 
 function findExercise(id: string, catalog: readonly Exercise[], path: string): Exercise {
-  const assignable = listAssignable(catalog);
+  const assignable = [...catalog, assignProject(path)];
   const match = assignable.find((exercise) => exercise.id === id);
   if (match) return match;
   const ids = assignable.map((exercise) => exercise.id);

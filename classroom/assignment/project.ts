@@ -1,10 +1,15 @@
 // To a class, the final project is one more exercise, with a group of tests for each stage.
-import { join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { type Exercise, finalProject, publicFiles, secretFiles } from '../../exercises/index.ts';
-import { courseRoot, projectEntry } from '../../grader/index.ts';
+import {
+  courseRoot,
+  finalProject as judged,
+  projectDir,
+  projectEntry,
+} from '../../grader/index.ts';
 
 const goalDir = join(courseRoot, 'cluster', 'goals', finalProject.goal);
-const points = { 'It works': 30, 'It survives': 40, 'It shares the cluster': 30 };
+const { points } = judged;
 
 /** It isn't in the catalog, so it only counts in an assignment that lists it. */
 export const projectExercise: Exercise = {
@@ -27,6 +32,19 @@ export const projectExercise: Exercise = {
   simulation: null,
   hasScene: false,
 };
+
+/** The project in an assignment, with the directory in which the teacher installs its packages. */
+export interface AssignedProject extends Exercise {
+  readonly packagesDir: string;
+}
+
+export function assignProject(assignmentPath: string): AssignedProject {
+  return { ...projectExercise, packagesDir: resolve(dirname(assignmentPath), projectDir) };
+}
+
+export function isAssignedProject(exercise: Exercise): exercise is AssignedProject {
+  return 'packagesDir' in exercise;
+}
 
 export function isProject({ id }: Pick<Exercise, 'id'>): boolean {
   return id === projectExercise.id;

@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import type { Exercise } from '../../exercises/index.ts';
 import { listProcessors } from '../../grader/hosting.ts';
 import type { SandboxPolicy } from '../../grader/index.ts';
-import { isProject } from '../assignment/project.ts';
+import { isAssignedProject } from '../assignment/project.ts';
 import { fileExists } from '../common/file-errors.ts';
 import { readStoredFiles } from '../intake/pack-tree.ts';
 import type { Job, JobQueue, RecordOutcome } from '../store/job-queue.ts';
-import { gradeProject } from './grade-project.ts';
+import { gradeProjectJob } from './grade-project.ts';
 import { GradingProcess } from './grading-process.ts';
 import { getOwnerId } from './owner.ts';
 import { pause } from './pause.ts';
@@ -37,7 +37,9 @@ export interface GradeJobsOptions {
   readonly shouldWait?: (() => Promise<boolean>) | undefined;
   /** Called each time a job has been run, even if it will be retried. */
   readonly onSettled: (job: Job, outcome: RecordOutcome) => void;
-  /** Stops after the jobs in progress. */
+  /** Receives a line for each trial of a final project. */
+  readonly onProjectProgress?: ((text: string) => void) | undefined;
+  /** Stops after the jobs in progress, but releases a final project at once. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -109,9 +111,9 @@ async function gradeSubmission(
     for (const job of jobs) {
       if (options.signal?.aborted) return;
       const exercise = options.exercises.get(job.exercise)!;
-      const { processor } = options;
-      const result = isProject(exercise)
-        ? await gradeProject(exercise, job, root)
+      const { processor, signal, onProjectProgress } = options;
+      const result = isAssignedProject(exercise)
+        ? await gradeProjectJob(exercise, job, root, { signal, onProgress: onProjectProgress })
         : await gradingProcess.grade({
             exercise,
             root,
@@ -119,6 +121,7 @@ async function gradeSubmission(
             owner: job.tree,
             processor,
           });
+      if (!result) return;
       waiting.delete(job);
       options.onSettled(job, await options.queue.record(job.id, owner, result));
     }

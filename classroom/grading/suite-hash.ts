@@ -1,9 +1,10 @@
 import type { Exercise } from '../../exercises/index.ts';
 import { loadSuiteCode } from '../../grader/hosting.ts';
+import { getProjectHash } from '../../grader/index.ts';
 import { isProject } from '../assignment/project.ts';
 
-/** Identifies an exercise's tests. The project's are part of the grader, whose version covers them. */
+/** Identifies an exercise's tests. */
 export async function loadSuiteHash(exercise: Exercise): Promise<string> {
-  if (isProject(exercise)) return 'trials';
+  if (isProject(exercise)) return getProjectHash();
   return (await loadSuiteCode(exercise.id, exercise.answerKey)).hash;
 }

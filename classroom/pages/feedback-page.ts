@@ -70,7 +70,7 @@ function renderRecord({ exercise }: ExerciseFeedback, record: ResultRecord): Mar
   const failed = listFailures(record.tests);
   const undecided = [
     describeWaitingTests(record.tests),
-    record.problem ? '' : describeSkippedTests(record.tests),
+    record.problem ? '' : describeSkippedTests(record),
   ];
   const groups = getGroupRows({ exercise, record }).map(
     ({ group, state, passedCount, testCount, earned, worth }) =>

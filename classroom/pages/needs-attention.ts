@@ -1,6 +1,7 @@
 import { type Markup, markup } from '../../text/index.ts';
 import type { LostComment } from '../adjustments/commented-files.ts';
 import type { Shortfall } from '../adjustments/shortfalls.ts';
+import { isProject } from '../assignment/project.ts';
 import { type GradebookCell, isDecided } from '../gradebook/cell.ts';
 import type { Gradebook, GradebookRow } from '../gradebook/gradebook.ts';
 import { scalePoints } from '../gradebook/points.ts';
@@ -93,7 +94,8 @@ function* listIssues({ learner, cells, excused, choice }: GradebookRow): Generat
     yield ['', 'The entry contains no exercise files.'];
   for (const remark of learner.remarks) yield ['', remark];
   for (const { exercise, aside } of cells) {
-    if (aside !== null) yield [exercise, `Set aside: ${aside}.`];
+    const advice = isProject({ id: exercise }) ? ' Run `class mark` to see what to do.' : '';
+    if (aside !== null) yield [exercise, `Set aside: ${aside}.${advice}`];
   }
   yield* describeUngraded(cells, learner.problem !== null || learner.remarks.length > 0);
   yield* describeManualPoints(cells);

@@ -1,6 +1,7 @@
 import type { Exercise } from '../../exercises/index.ts';
-import { type SandboxStrength, suggestIsolation } from '../../grader/hosting.ts';
+import { getSandboxReport, type SandboxStrength, suggestIsolation } from '../../grader/hosting.ts';
 import { courseVersion } from '../../grader/index.ts';
+import { isProject } from '../assignment/project.ts';
 import { graderVersion, toCourseVersion } from '../grading/grader-version.ts';
 import { loadSuiteHash } from '../grading/suite-hash.ts';
 import type { Job } from '../store/job-queue.ts';
@@ -34,12 +35,13 @@ export function checkRequirements(
     );
 }
 
-/** Throws IncompatibleWorkerError if a job's tests differ from the ones on this machine. */
+/** Throws IncompatibleWorkerError if this machine lacks a job's tests, or has different ones. */
 export async function checkJobSuite(
   { exercise: id, suite }: Job,
   exercises: ReadonlyMap<string, Exercise>,
 ): Promise<void> {
   const exercise = exercises.get(id);
+  if (isProject({ id })) checkProjectSetUp(exercise);
   if (!exercise)
     throw new IncompatibleWorkerError(
       `it includes the exercise ${id}, which isn't in this course.`,
@@ -48,4 +50,16 @@ export async function checkJobSuite(
   throw new IncompatibleWorkerError(
     `the tests for ${id} are different here. Install the same course as on the computer that created the class. If the class has custom tests, pass its assignment: --assignment FILE`,
   );
+}
+
+/** Either problem would put a project on hold that another computer can grade. */
+function checkProjectSetUp(project: Exercise | undefined): void {
+  if (!project)
+    throw new IncompatibleWorkerError(
+      'it includes the final project. Install the packages in concierge/ next to its assignment, and pass that: --assignment FILE',
+    );
+  if (getSandboxReport().strength !== 'bubblewrap')
+    throw new IncompatibleWorkerError(
+      `its final project requires the bubblewrap sandbox, which doesn't work here. ${suggestIsolation()}`,
+    );
 }

@@ -27,6 +27,8 @@ export interface WorkerOptions {
   readonly log: (line: string) => void;
   /** Receives the current class's progress across all machines. */
   readonly onProgress: (progress: ClassProgress) => void;
+  /** Receives a line for each trial of a final project on this machine. */
+  readonly onProjectProgress?: (text: string) => void;
 }
 
 /** A summary of what this worker did. */
@@ -126,7 +128,7 @@ class Worker {
     { data, queue, submissions }: ClassStore,
     isOnlyClass: boolean,
   ): Promise<void> {
-    const { concurrency, sandbox, signal, log, onProgress } = this.#options;
+    const { concurrency, sandbox, signal, log, onProgress, onProjectProgress } = this.#options;
     const requirements = await data.facts.get('demand');
     // The class is still being set up, so its requirements (stored as `demand`) are missing.
     if (!requirements) return;
@@ -139,6 +141,7 @@ class Worker {
       concurrency,
       sandbox,
       signal,
+      onProjectProgress,
       exercises: this.#exercises,
       trees: this.#trees,
       fetchTree: (tree) => fetchTree(submissions!, this.#trees, tree),

@@ -32,7 +32,7 @@ export function formatExerciseMarkdown(
       : '',
     ...formatFailures(record),
     escapeMarkdown(describeWaitingTests(record.tests)),
-    record.problem ? '' : describeSkippedTests(record.tests),
+    record.problem ? '' : describeSkippedTests(record),
   ]
     .filter(Boolean)
     .join('\n\n');

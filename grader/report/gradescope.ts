@@ -50,7 +50,7 @@ function formatGroupOutput(record: GradedExercise['record'], group: string): str
   if (record.tests.length === 0) return record.problem ? wording.problem(record.problem) : '';
   const tests = record.tests.filter((test) => test.group === group);
   const failed = tests.filter(isFailure).map((test) => formatFailure(test));
-  return [...failed, describeWaitingTests(tests), describeSkippedTests(tests)]
+  return [...failed, describeWaitingTests(tests), describeSkippedTests({ ...record, tests })]
     .filter(Boolean)
     .join('\n\n');
 }

@@ -1,4 +1,5 @@
-import type { TestResult } from '../verdict/record.ts';
+import { projectDir } from '../solution/project-paths.ts';
+import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { findNextStep, getAwaitedStep } from '../verdict/rules/test-state.ts';
 import { wording } from './wording.ts';
 
@@ -14,7 +15,11 @@ export function describeWaitingTests(tests: readonly TestResult[]): string {
 }
 
 /** Describes how many tests didn't run. Returns '' if all did. */
-export function describeSkippedTests(tests: readonly TestResult[]): string {
+export function describeSkippedTests({
+  exercise,
+  tests,
+}: Pick<ResultRecord, 'exercise' | 'tests'>): string {
   const count = tests.filter(({ status }) => status === 'not-run').length;
-  return count > 0 ? wording.notRun(count) : '';
+  if (count === 0) return '';
+  return exercise === projectDir ? wording.stagesNotRun() : wording.notRun(count);
 }

@@ -73,7 +73,7 @@ export function formatStepReport(
           formatStepTable(evaluated, record, paint),
           headline,
           ...failures.map((test) => formatRecordFailure(test, record, options)),
-          record.problem ? '' : fitRows(describeSkippedTests(record.tests)),
+          record.problem ? '' : fitRows(describeSkippedTests(record)),
           ...advice,
           failures.length > 0
             ? wording.briefAndHint(record.exercise)

@@ -53,7 +53,7 @@ export function formatTextReport(
     formatFailureNames(failed.slice(unfolded.length), paint),
     failed[0] && !unfold ? '' : formatOtherOutput(record, { unfold }),
     fitRows(describeWaitingTests(record.tests)),
-    record.problem ? '' : fitRows(describeSkippedTests(record.tests)),
+    record.problem ? '' : fitRows(describeSkippedTests(record)),
     ...listAdvice(record).map(wording.advice).map(fitRows),
     formatNextAction(record, failed[0] ?? record.tests.find(getAwaitedStep), paint),
     failed[0] && !unfold ? '' : formatTypeErrors(record, { paint, unfold }),

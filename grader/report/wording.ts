@@ -61,6 +61,7 @@ export const wording = {
       '{count} tests were skipped because your code crashed or ran out of time in earlier tests.',
       count,
     ),
+  stagesNotRun: () => t('A stage only runs once the earlier ones pass.'),
   andMore: (count: number) => t('... and {count} more (use --unfold to see all)', { count }),
   typeErrors: (count: number) =>
     plural(

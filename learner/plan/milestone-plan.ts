@@ -1,12 +1,12 @@
 import { projectExercise } from '../../classroom/index.ts';
 import { UsageError } from '../../platform/index.ts';
 import {
+  getProjectLessons,
   isExercise,
   listCoreMilestones,
   listLaterMilestones,
   type Milestone,
   type Outline,
-  getProjectLessons,
 } from '../outline/outline.ts';
 import type { Period, Week } from './week.ts';
 

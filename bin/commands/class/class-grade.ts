@@ -21,6 +21,7 @@ import { logStatus } from './log-status.ts';
 import { printDryRun } from './print-dry-run.ts';
 import { printFindings, printSection } from './print-findings.ts';
 import { printGradeChanges } from './print-grade-changes.ts';
+import { printHeldProjects } from './print-held-projects.ts';
 import { printPenalties } from './print-penalties.ts';
 import { printUnknownGoals } from './print-unknown-goals.ts';
 import { printUnrunnableSubmissions } from './print-unrunnable-submissions.ts';
@@ -99,6 +100,7 @@ async function gradeClass(
   if (finished) await printGradeChanges(course, preview);
   printPenalties(await course.listPenalties(grades), options.out, page);
   await printUnrunnableSubmissions(course, grades);
+  await printHeldProjects(course, grades);
   printShortfalls(await course.listShortfalls(grades));
   printScoringStubs(grades);
   printCopies(await course.listCopies(grades));

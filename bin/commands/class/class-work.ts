@@ -38,6 +38,7 @@ export async function classWork(options: ClassWorkOptions): Promise<ExitCode> {
         logStatus(line);
       },
       onProgress: progress.show,
+      onProjectProgress: progress.showProject,
     }),
   );
   progress.end();
@@ -58,7 +59,7 @@ function describeOutcome(graded: number, isDone: boolean, hasRejectedJobs: boole
 
 /**
  * Returns the course's exercises, with the school's own tests in place of ours where the assignment
- * provides them.
+ * provides them, and the final project if it's assigned.
  */
 async function listExercises(assignment: string | undefined) {
   const catalog = readCatalog(courseRoot);

@@ -25,6 +25,7 @@ export async function gradeSubmissions(
       sandbox,
       retry,
       progress: progress.show,
+      onProjectProgress: progress.showProject,
       signal,
     }),
   );

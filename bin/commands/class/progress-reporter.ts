@@ -3,26 +3,48 @@ import { clearLine } from '../../terminal.ts';
 
 const logIntervalMs = 10_000;
 
+interface ProgressReporter {
+  show(progress: ClassProgress): void;
+  /** Adds the trial that a final project has reached, since no job may finish for minutes. */
+  showProject(text: string): void;
+  end(): void;
+}
+
 /**
  * Reports grading progress on stderr: one updating line on a terminal, or a new line every ten
  * seconds otherwise.
  */
-export function createProgressReporter(): { show(progress: ClassProgress): void; end(): void } {
+export function createProgressReporter(): ProgressReporter {
   const stream = process.stderr;
   const started = Date.now();
   let initial: ClassProgress | undefined;
+  let latest: ClassProgress | undefined;
+  let trial: string | undefined;
   let lastLoggedAt = started;
+  const print = (): void => {
+    // A project takes anything from seconds to minutes, so the jobs so far predict nothing.
+    const since = trial === undefined ? initial! : latest!;
+    const counts = latest && describeProgress(latest, since, Date.now() - started);
+    const text = [counts, trial].filter(Boolean).join('. ');
+    // Only the last row of a wrapped line could be cleared.
+    if (stream.isTTY) stream.write(`${clearLine}${text.slice(0, (stream.columns || 80) - 1)}`);
+    else if (Date.now() - lastLoggedAt >= logIntervalMs) {
+      lastLoggedAt = Date.now();
+      stream.write(`${text}\n`);
+    }
+  };
   return {
     show(progress) {
+      if (progress.done !== latest?.done) trial &&= '';
       initial ??= progress;
-      const text = describeProgress(progress, initial, Date.now() - started);
-      if (stream.isTTY) stream.write(`${clearLine}${text}`);
-      else if (Date.now() - lastLoggedAt >= logIntervalMs) {
-        lastLoggedAt = Date.now();
-        stream.write(`${text}\n`);
-      }
+      latest = progress;
+      print();
     },
-    end: () => void (stream.isTTY && initial && stream.write(clearLine)),
+    showProject(text) {
+      trial = text;
+      print();
+    },
+    end: () => void (stream.isTTY && (initial || trial) && stream.write(clearLine)),
   };
 }
 

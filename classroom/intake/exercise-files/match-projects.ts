@@ -8,7 +8,7 @@ import {
 import { isUntouchedProject } from '../project-files.ts';
 
 /** The final projects in a submission. It only has any if the project is assigned. */
-export interface ProjectMatches {
+interface ProjectMatches {
   /** The `run` script of each different project. Any that has work hides an untouched one. */
   readonly entries: readonly string[];
   readonly isUntouched: boolean;

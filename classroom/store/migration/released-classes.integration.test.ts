@@ -1,4 +1,3 @@
-import { writeFiles } from '../../testing/write-archives.ts';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +10,7 @@ import { reportSkipped } from '../../../test/support/report-skipped.ts';
 import { hashBytes } from '../../intake/hash-tree.ts';
 import { unpack } from '../../setup/unpack.ts';
 import { reuseGradings } from '../../testing/reuse-gradings.ts';
+import { writeFiles } from '../../testing/write-archives.ts';
 import { openStore } from '../open-store.ts';
 import { findPostgres, TestPostgres } from '../postgres/testing/start-postgres.ts';
 import { StoreFile } from '../store-file.ts';

@@ -1,12 +1,20 @@
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { parseAssignment } from '../../../classroom/assignment/assignment.ts';
+import { CourseClass } from '../../../classroom/class.ts';
 import { graderVersion } from '../../../classroom/grading/grader-version.ts';
 import { ClassDatabase } from '../../../classroom/store/postgres/class-database.ts';
 import {
   findPostgres,
   TestPostgres,
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
+import { writeProject } from '../../../classroom/testing/fake-projects.ts';
+import { writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { workOnClasses } from '../../../classroom/workers/work-on-classes.ts';
+import { canGrade } from '../../../cluster/goals/concierge/class/testing/projects.ts';
+import type { Exercise } from '../../../exercises/index.ts';
+import { createTempDir } from '../../support/create-temp-dir.ts';
 import { reportSkipped } from '../../support/report-skipped.ts';
 
 const hasPostgres = findPostgres() !== undefined;
@@ -50,4 +58,33 @@ describe.skipIf(!hasPostgres)('a worker', () => {
     expect(await result).toEqual({ graded: 0, isDone: true, rejected: [] });
     await database.close();
   });
+
+  it.runIf(canGrade)(
+    'grades a final project, but only with its own packages',
+    async ({ signal }) => {
+      const dir = createTempDir('project worker ');
+      writeProject(join(dir, 'in/ada'), 2, 'python3 node_modules/tool.py');
+      writeFiles(dir, { 'worker/concierge/node_modules/tool.py': '' });
+      const readAssignment = (computer: string) =>
+        parseAssignment('{"exercises":["concierge"]}', join(dir, computer, 'a.json'), []);
+      const options = { database: server.address, title: 'Project' };
+      const course = await CourseClass.openOrCreate(join(dir, 'week'), [], options);
+      await course.enroll(join(dir, 'in'), readAssignment('teacher'), null);
+      const shared = { concurrency: 1, sandbox: 'required' } as const;
+      // This only queues the job.
+      await course.grade(readAssignment('teacher'), { ...shared, signal: AbortSignal.abort() });
+
+      const logged: string[] = [];
+      const log = (line: string) => void logged.push(line);
+      const work = (exercises: Exercise[]) =>
+        workOnClasses({ ...options, ...shared, exercises, signal, log, onProgress: () => {} });
+      expect(await work([])).toMatchObject({ graded: 0, rejected: [expect.any(String)] });
+      expect(logged.at(-1)).toContain('--assignment FILE');
+      expect(await work([readAssignment('worker').exercises[0]!.exercise])).toMatchObject({
+        graded: 1,
+      });
+      expect((await course.gradebook()).rows[0]!.cells[0]).toMatchObject({ status: 'failed' });
+      await course.close();
+    },
+  );
 });

@@ -2,6 +2,7 @@ import {
   formatEarnedPoints,
   formatMinutes,
   formatStepTitle,
+  hasScore,
   isDone,
   isReadyToHandIn,
   listCoreMilestones,
@@ -83,7 +84,7 @@ function drawHeader(state: HomeState, context: ScreenContext): readonly [Line, L
 function measureProgress(state: HomeState, context: ScreenContext) {
   const { outline, progress } = context;
   const scores = getAssignmentScores(context);
-  if (scores) {
+  if (scores && hasScore(outline.assignment!)) {
     const { earned: reached, worth: total } = scores;
     return {
       name: t('assignment'),
