@@ -1,4 +1,4 @@
-import { buildFingerprints } from '../classroom/similarity/fingerprint.ts';
+import { buildFingerprints } from '../classroom/outputs/similarity/fingerprint.ts';
 import { buildLessonIndex } from '../content/build-lesson-index.ts';
 import { readCatalog } from '../exercises/index.ts';
 import { buildBundles } from '../grader/author/build-bundles.ts';

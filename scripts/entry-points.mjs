@@ -11,15 +11,15 @@ export const entryPoints = {
     'nftables-namespace': 'cluster/nftables/namespace/main.ts',
     'cluster-program': 'bin/cluster-program.ts',
     'symptom-program': 'bin/symptom-program.ts',
-    'lane-process': 'classroom/grading/grading-process-main.ts',
+    'lane-process': 'classroom/results/grading/grading-process-main.ts',
     'project-judge': 'cluster/goals/concierge/class/main.ts',
-    'code-pages': 'classroom/tables/code-pages.ts',
+    'code-pages': 'classroom/inputs/tables/code-pages.ts',
   },
   sandboxes: {
     box: 'grader/boundary/sandbox.ts',
     'debug-box': 'grader/boundary/debug/sandbox.ts',
     'project-launcher': 'cluster/goals/concierge/class/launcher.ts',
   },
-  markingPage: { 'marking-page': 'classroom/marking/page/main.ts' },
+  markingPage: { 'marking-page': 'classroom/commands/marking/page/main.ts' },
   pod: { pod: 'cluster/runtime/shim/main.ts' },
 };

@@ -25,7 +25,7 @@ it("a change to a goal doesn't run the other goals' cases", () => {
 it.each([
   ['bin/commands/cluster/down.ts', 'test/e2e/cluster/down.'],
   ['cluster/runtime/shim/shim.ts', 'test/e2e/conformance.'],
-  ['classroom/merge/class-merge.ts', 'test/e2e/class/'],
+  ['classroom/commands/merge/class-merge.ts', 'test/e2e/class/'],
   [
     'grader/answer-keys/etcd/watch/reference.ts',
     'grader/answer-keys/etcd/watch/etcd.integration.test.ts',

@@ -51,7 +51,7 @@ export const testsByFolder: Readonly<Record<string, readonly string[]>> = {
   'bin/commands/cluster/': ['test/e2e/cluster/control-plane.', 'test/e2e/cluster/down.'],
   'bin/tui/': ['test/e2e/terminal/walkthrough.'],
   'classroom/': ['bin/commands/class/', 'test/e2e/class/'],
-  'classroom/marking/': ['test/e2e/marking/'],
+  'classroom/commands/marking/': ['test/e2e/marking/'],
   'classroom/pipelines/': ['test/e2e/package/', 'test/e2e/postgres/workers.'],
   'classroom/store/': ['test/e2e/postgres/'],
   'cluster/daemon/': ['test/e2e/cluster/control-plane.', 'test/e2e/cluster/down.'],

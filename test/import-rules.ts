@@ -79,35 +79,11 @@ const libraries: Readonly<Record<string, readonly string[]>> = {
   nftables: ['course/kit', 'libraries/kit/iptables/network.ts'],
 };
 
-/** The files and directories of classroom/, floor by floor. Each may only import those before it. */
-const classroomFloors: Readonly<Record<string, readonly string[]>> = {
-  inputs: ['common', 'tables', 'assignment'],
-  uploads: ['intake', 'times'],
-  store: ['store'],
-  authors: ['matching', 'authors', 'discovery', 'unparsed', 'people', 'reading'],
-  results: ['grading', 'workers', 'enroll.ts', 'keep-results.ts', 'setup'],
-  points: ['gradebook', 'opened-class.ts', 'adjustments'],
-  outputs: [
-    'similarity',
-    'pages',
-    'page-sources.ts',
-    'report.ts',
-    'class-pages.ts',
-    'export',
-    'interview',
-  ],
-  commands: [
-    'enroll-additions.ts',
-    'class.ts',
-    'class-run.ts',
-    'term',
-    'marking',
-    'merge',
-    'lazy.ts',
-    'index.ts',
-  ],
-};
-const classroomOrder = Object.values(classroomFloors).flat();
+/** The floors of classroom/, and then its entry points. Each may only import those before it. */
+const classroomOrder = [
+  ...['inputs', 'uploads', 'store', 'authors', 'results', 'points', 'outputs', 'commands'],
+  ...['lazy.ts', 'index.ts'],
+];
 
 /** Returns the position of a file in `classroomOrder`, or -1 if it has none. */
 function rankInClassroom(path: string): number {

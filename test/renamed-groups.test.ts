@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, it, onTestFinished } from 'vitest';
-import { CourseClass } from '../classroom/class.ts';
+import { CourseClass } from '../classroom/commands/class.ts';
 import { readCatalog } from '../exercises/catalog.ts';
 import { renamedGroups } from '../exercises/renamed-groups.ts';
 import { courseRoot, openGrader } from '../grader/index.ts';

@@ -12,8 +12,8 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { readSubmissionsDir } from '../../classroom/intake/entry.ts';
-import { ingestAttempt } from '../../classroom/intake/ingest-attempt.ts';
+import { readSubmissionsDir } from '../../classroom/uploads/unpacking/entry.ts';
+import { ingestAttempt } from '../../classroom/uploads/unpacking/ingest-attempt.ts';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/index.ts';
 import { findWorkspace, markGoalReached, openProgress } from '../../learner/index.ts';

@@ -5,8 +5,8 @@ import {
   formatGrades,
   playStory,
   type StoryWeek,
-} from '../../classroom/authors/testing/play-story.ts';
-import type { Gradebook } from '../../classroom/gradebook/gradebook.ts';
+} from '../../classroom/authors/authorship/testing/play-story.ts';
+import type { Gradebook } from '../../classroom/points/gradebook/gradebook.ts';
 import type { TryResult } from '../../classroom/store/job-queue.ts';
 import { type FakeFile, parseTeams } from '../../classroom/testing/fake-teams.ts';
 import { interceptGradings } from '../../classroom/testing/reuse-gradings.ts';

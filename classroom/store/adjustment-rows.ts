@@ -1,9 +1,9 @@
 // Converts between adjustments and the rows of their tables. Most fields are columns as they are.
 import * as v from 'valibot';
 import { resolveGroup } from '../../exercises/index.ts';
-import { ExtensionSchema } from '../assignment/late-policy.ts';
-import { listOf, parseStored } from '../common/stored-json.ts';
-import { UploadIdSchema } from '../times/upload-record.ts';
+import { ExtensionSchema } from '../inputs/assignment/late-policy.ts';
+import { listOf, parseStored } from '../inputs/common/stored-json.ts';
+import { UploadIdSchema } from '../uploads/times/upload-record.ts';
 import {
   AddedWorkSchema,
   type Adjustment,

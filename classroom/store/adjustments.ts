@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import type { Extension } from '../assignment/late-policy.ts';
-import { listOf, pairOf } from '../common/stored-json.ts';
-import { entryKinds } from '../intake/entry.ts';
-import { GoalReportSchema } from '../intake/goal-report.ts';
-import { RecordedScoreSchema } from '../intake/recorded-scores.ts';
-import type { UploadId } from '../times/upload-record.ts';
+import type { Extension } from '../inputs/assignment/late-policy.ts';
+import { listOf, pairOf } from '../inputs/common/stored-json.ts';
+import type { UploadId } from '../uploads/times/upload-record.ts';
+import { entryKinds } from '../uploads/unpacking/entry.ts';
+import { GoalReportSchema } from '../uploads/unpacking/goal-report.ts';
+import { RecordedScoreSchema } from '../uploads/unpacking/recorded-scores.ts';
 
 /** When an adjustment was made, and by whom. The author may be unknown. */
 export interface Attribution {

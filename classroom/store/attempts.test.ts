@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { GradingRules } from '../assignment/grading-rules.ts';
-import { describeBetterAttempt } from '../gradebook/better-attempts.ts';
-import { computeGradebook, type GradebookInput } from '../gradebook/gradebook.ts';
+import type { GradingRules } from '../inputs/assignment/grading-rules.ts';
+import { describeBetterAttempt } from '../points/gradebook/better-attempts.ts';
+import { computeGradebook, type GradebookInput } from '../points/gradebook/gradebook.ts';
 import { createFakeJob, createFakeLearner, fakeRules } from '../testing/fake-rows.ts';
 import type { StoredWork } from './parse-rows.ts';
 

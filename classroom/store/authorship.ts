@@ -1,9 +1,9 @@
 // Who wrote each upload. That's decided once and stored, because the roster keeps changing.
 
 import * as v from 'valibot';
-import { listOf } from '../common/stored-json.ts';
-import { hashBytes } from '../intake/hash-tree.ts';
-import type { UploadRecord } from '../times/upload-record.ts';
+import { listOf } from '../inputs/common/stored-json.ts';
+import type { UploadRecord } from '../uploads/times/upload-record.ts';
+import { hashBytes } from '../uploads/unpacking/hash-tree.ts';
 
 const ids = listOf(v.string());
 

@@ -1,9 +1,9 @@
 import { existsSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import * as v from 'valibot';
-import { TrimmedSchema } from '../assignment/roster-sheet.ts';
-import { isForbidden } from '../common/file-errors.ts';
-import { listOf } from '../common/stored-json.ts';
+import { TrimmedSchema } from '../inputs/assignment/roster-sheet.ts';
+import { isForbidden } from '../inputs/common/file-errors.ts';
+import { listOf } from '../inputs/common/stored-json.ts';
 
 const RememberedFileSchema = v.object({
   path: v.string(),

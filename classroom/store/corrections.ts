@@ -1,5 +1,5 @@
-import type { CorrectedUpload } from '../times/decide-time.ts';
-import { findUpload, type UploadRecord } from '../times/upload-record.ts';
+import type { CorrectedUpload } from '../uploads/times/decide-time.ts';
+import { findUpload, type UploadRecord } from '../uploads/times/upload-record.ts';
 import type { ClassData } from './class-data.ts';
 
 /**

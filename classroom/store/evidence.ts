@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { listOf } from '../common/stored-json.ts';
-import { SubmissionTimeSchema } from '../times/wording.ts';
+import { listOf } from '../inputs/common/stored-json.ts';
+import { SubmissionTimeSchema } from '../uploads/times/wording.ts';
 
 export const EvidenceSchema = v.object({
   /** Oldest first. */

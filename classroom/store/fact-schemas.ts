@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { GradingRulesSchema } from '../assignment/grading-rules.ts';
-import { IdentitySchema, OwnerSchema } from '../assignment/identity.ts';
-import { listOf, pairOf } from '../common/stored-json.ts';
-import { LearnerHistorySchema } from '../times/upload-record.ts';
+import { GradingRulesSchema } from '../inputs/assignment/grading-rules.ts';
+import { IdentitySchema, OwnerSchema } from '../inputs/assignment/identity.ts';
+import { listOf, pairOf } from '../inputs/common/stored-json.ts';
+import { LearnerHistorySchema } from '../uploads/times/upload-record.ts';
 import { AuthorshipSchema } from './authorship.ts';
 import { ClassSetupSchema } from './class-setup.ts';
 import { EvidenceSchema } from './evidence.ts';

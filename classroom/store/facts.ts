@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { unreadableDataError } from '../common/stored-json.ts';
+import { unreadableDataError } from '../inputs/common/stored-json.ts';
 import { type Database, sanitizeValue } from './database.ts';
 import { type Fact, type FactName, factSchemas } from './fact-schemas.ts';
 import { type FactSource, factMigrations } from './migration/migrate-facts.ts';

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { unpackTree } from '../intake/pack-tree.ts';
+import { unpackTree } from '../uploads/unpacking/pack-tree.ts';
 import type { SharedSubmissions } from './class-store.ts';
 
 /**

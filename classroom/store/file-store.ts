@@ -1,8 +1,8 @@
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createTempFolder, removeTempFolder } from '../../platform/index.ts';
-import { ClassInputError } from '../common/class-input-error.ts';
-import { createPrivateFolder } from '../common/private-files.ts';
+import { ClassInputError } from '../inputs/common/class-input-error.ts';
+import { createPrivateFolder } from '../inputs/common/private-files.ts';
 import { ClassData } from './class-data.ts';
 import type { ClassStore } from './class-store.ts';
 import type { Database } from './database.ts';

@@ -1,4 +1,4 @@
-import { hashBytes } from '../intake/hash-tree.ts';
+import { hashBytes } from '../uploads/unpacking/hash-tree.ts';
 import { toAdjustmentRow } from './adjustment-rows.ts';
 import type { Adjustment } from './adjustments.ts';
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { RosterLearner } from '../assignment/roster-learner.ts';
-import { couldBeSamePerson } from '../common/name-words.ts';
-import { listOf } from '../common/stored-json.ts';
+import type { RosterLearner } from '../inputs/assignment/roster-learner.ts';
+import { couldBeSamePerson } from '../inputs/common/name-words.ts';
+import { listOf } from '../inputs/common/stored-json.ts';
 import type { StoredLearner } from './parse-rows.ts';
 
 /** A student's logins and section, as the roster listed them when the class was graded. */

@@ -1,4 +1,4 @@
-import { formatNameList } from '../common/format-name-list.ts';
+import { formatNameList } from '../inputs/common/format-name-list.ts';
 import { adjustmentTables } from './adjustment-log.ts';
 import type { ClassData } from './class-data.ts';
 import type { Fact } from './fact-schemas.ts';

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { reportSkipped } from '../../test/support/report-skipped.ts';
-import { CourseClass } from '../class.ts';
+import { CourseClass } from '../commands/class.ts';
 import { insertRows } from './database.ts';
 import { openStore } from './open-store.ts';
 import { ClassDatabase } from './postgres/class-database.ts';

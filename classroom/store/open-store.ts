@@ -4,9 +4,9 @@ import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { courseVersion } from '../../grader/index.ts';
 import { writeAtomically } from '../../platform/atomic-write.ts';
-import { ClassInputError } from '../common/class-input-error.ts';
-import { fileExists } from '../common/file-errors.ts';
-import { createPrivateFolder, restrictToOwner } from '../common/private-files.ts';
+import { ClassInputError } from '../inputs/common/class-input-error.ts';
+import { fileExists } from '../inputs/common/file-errors.ts';
+import { createPrivateFolder, restrictToOwner } from '../inputs/common/private-files.ts';
 import type { ClassStore } from './class-store.ts';
 import {
   archiveClassFile,

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { type ResultRecord, type ScorableRecord, withCurrentGroups } from '../../grader/index.ts';
-import { type Extension, ExtensionSchema } from '../assignment/late-policy.ts';
-import { listOf, parseStored } from '../common/stored-json.ts';
-import type { EntryKind } from '../intake/entry.ts';
+import { type Extension, ExtensionSchema } from '../inputs/assignment/late-policy.ts';
+import { listOf, parseStored } from '../inputs/common/stored-json.ts';
+import type { EntryKind } from '../uploads/unpacking/entry.ts';
 import type { Row } from './database.ts';
 
 /** A student and what was imported from their submission. */

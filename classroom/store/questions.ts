@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { listOf, pairOf } from '../common/stored-json.ts';
+import { listOf, pairOf } from '../inputs/common/stored-json.ts';
 
 const strings = listOf(v.string());
 

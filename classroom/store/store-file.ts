@@ -2,7 +2,7 @@ import { appendFileSync, existsSync } from 'node:fs';
 import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlite';
 import { courseVersion } from '../../grader/index.ts';
 import { nameSqliteError, requireLocks, withSqliteCodes } from '../../platform/index.ts';
-import { ClassInputError } from '../common/class-input-error.ts';
+import { ClassInputError } from '../inputs/common/class-input-error.ts';
 import type { Row } from './database.ts';
 import { authorsVersion, initialSchema, migrations } from './migration/sqlite-tables.ts';
 

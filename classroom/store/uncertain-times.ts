@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { listOf } from '../common/stored-json.ts';
+import { listOf } from '../inputs/common/stored-json.ts';
 
 const ids = v.exactOptional(listOf(v.string()));
 

@@ -7,12 +7,12 @@ import {
   createFakeTest,
   fakeExercise,
 } from '../../grader/verdict/testing/fake-record.ts';
-import type { LineNotes } from '../export/notes.ts';
-import { computeGradebook, type Gradebook } from '../gradebook/gradebook.ts';
-import type { Feedback } from '../pages/feedback.ts';
+import { computeTerm, type Term } from '../commands/term/term.ts';
+import type { LineNotes } from '../outputs/export/notes.ts';
+import type { Feedback } from '../outputs/pages/feedback.ts';
+import { computeGradebook, type Gradebook } from '../points/gradebook/gradebook.ts';
 import type { KnownNames } from '../store/known-names.ts';
 import type { StoredLearner } from '../store/parse-rows.ts';
-import { computeTerm, type Term } from '../term/term.ts';
 import { anyText, shortText } from './arbitrary-text.ts';
 import { createFakeJob, createFakeLearner, fakeRules } from './fake-rows.ts';
 

@@ -1,4 +1,4 @@
-import type { GradingRules } from '../assignment/grading-rules.ts';
+import type { GradingRules } from '../inputs/assignment/grading-rules.ts';
 import type { JobSummary, StoredLearner } from '../store/parse-rows.ts';
 
 /** An assignment with one exercise worth 10 points, and no deadline. */

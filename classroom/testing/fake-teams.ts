@@ -1,6 +1,6 @@
-import type { RosterLearner } from '../assignment/roster-learner.ts';
-import { RosterTeams } from '../authors/roster-teams.ts';
-import type { UploadRecord } from '../times/upload-record.ts';
+import { RosterTeams } from '../authors/authorship/roster-teams.ts';
+import type { RosterLearner } from '../inputs/assignment/roster-learner.ts';
+import type { UploadRecord } from '../uploads/times/upload-record.ts';
 
 /**
  * An upload, or just its file name. The name says whose it is: `Red.zip` is a team's, `ada-2.zip` a

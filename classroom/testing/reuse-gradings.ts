@@ -1,6 +1,6 @@
 import { beforeAll } from 'vitest';
-import { GradingProcess } from '../grading/grading-process.ts';
-import type { GradingMessage } from '../grading/grading-protocol.ts';
+import { GradingProcess } from '../results/grading/grading-process.ts';
+import type { GradingMessage } from '../results/grading/grading-protocol.ts';
 import type { TryResult } from '../store/job-queue.ts';
 
 /** Returns the result for a request. `grade` really grades it. */

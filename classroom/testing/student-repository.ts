@@ -4,8 +4,8 @@ import { join, relative } from 'node:path';
 import { afterEach, beforeEach } from 'vitest';
 import { readCatalog } from '../../exercises/catalog.ts';
 import { courseRoot } from '../../grader/course-root.ts';
-import { parseAssignment } from '../assignment/assignment.ts';
-import { CourseClass } from '../class.ts';
+import { CourseClass } from '../commands/class.ts';
+import { parseAssignment } from '../inputs/assignment/assignment.ts';
 import { type Files, git, writeFiles, writeZip } from './write-archives.ts';
 
 export const catalog = readCatalog(courseRoot);

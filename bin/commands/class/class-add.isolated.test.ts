@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync } fr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { GradingProcess } from '../../../classroom/grading/grading-process.ts';
+import { GradingProcess } from '../../../classroom/results/grading/grading-process.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
@@ -10,7 +10,7 @@ import { runCourseInProcess } from '../../testing/run-course-in-process.ts';
 import { withClass } from './change-class.ts';
 
 const course = vi.hoisted(() => ({ version: 'old' }));
-vi.mock('../../../classroom/grading/grader-version.ts', async (importOriginal) => ({
+vi.mock('../../../classroom/results/grading/grader-version.ts', async (importOriginal) => ({
   ...(await importOriginal<object>()),
   get graderVersion() {
     return course.version;

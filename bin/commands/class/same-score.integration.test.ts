@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { CourseClass } from '../../../classroom/class.ts';
-import { getWorkView } from '../../../classroom/marking/marking-view.ts';
-import { OpenedClass } from '../../../classroom/opened-class.ts';
+import { CourseClass } from '../../../classroom/commands/class.ts';
+import { getWorkView } from '../../../classroom/commands/marking/marking-view.ts';
+import { OpenedClass } from '../../../classroom/points/opened-class.ts';
 import {
   createRepository,
   type Files,

@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { OpenedClass } from '../../../classroom/opened-class.ts';
+import { OpenedClass } from '../../../classroom/points/opened-class.ts';
 import { Facts } from '../../../classroom/store/facts.ts';
 import { writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { builtFile } from '../../../grader/hosting.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { rememberedSignatureLine } from '../../../classroom/intake/signature.ts';
 import { writeFiles, writeZip } from '../../../classroom/testing/write-archives.ts';
+import { rememberedSignatureLine } from '../../../classroom/uploads/unpacking/signature.ts';
 import { courseRoot } from '../../../grader/index.ts';
 import { createSolution, exercise, fakeGradings, TeamWeek } from '../../testing/team-week.ts';
 

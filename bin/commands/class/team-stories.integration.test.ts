@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { markedWeek, stories } from '../../../classroom/authors/testing/stories.ts';
+import { markedWeek, stories } from '../../../classroom/authors/authorship/testing/stories.ts';
 import { defineSample } from '../../../test/support/nightly.ts';
 import { fakeGradings, TeamWeek } from '../../testing/team-week.ts';
 

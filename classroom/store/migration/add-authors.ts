@@ -1,9 +1,9 @@
 // Migrates a class from a release up to 0.12.0, which worked out authors anew in every run and
 // stored a team's change once for each member. Every grade, hold, comment and extension stays as it is.
 import * as v from 'valibot';
-import type { Owner } from '../../assignment/identity.ts';
-import { listOf, parseStored } from '../../common/stored-json.ts';
-import { identifyUpload, type LearnerHistory } from '../../times/upload-record.ts';
+import type { Owner } from '../../inputs/assignment/identity.ts';
+import { listOf, parseStored } from '../../inputs/common/stored-json.ts';
+import { identifyUpload, type LearnerHistory } from '../../uploads/times/upload-record.ts';
 import { parseAdjustmentRow } from '../adjustment-rows.ts';
 import { type Adjustment, type TeamTable, teamTables } from '../adjustments.ts';
 import type { Authorship } from '../authorship.ts';

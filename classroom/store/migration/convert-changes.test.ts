@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { GradingRules } from '../../assignment/grading-rules.ts';
+import type { GradingRules } from '../../inputs/assignment/grading-rules.ts';
 import type { Authorship } from '../authorship.ts';
 import { listCurrentChanges } from '../current-changes.ts';
 import type { StoredLearner } from '../parse-rows.ts';

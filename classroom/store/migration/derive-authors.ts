@@ -1,8 +1,8 @@
 // Releases up to 0.12.0 had no record of authors. An upload's authors are taken to be the students
 // who have it. The evidence isn't read again, because it might change a grade.
 import { basename } from 'node:path';
-import { joinTeamName } from '../../assignment/team-names.ts';
-import type { UploadRecord } from '../../times/upload-record.ts';
+import { joinTeamName } from '../../inputs/assignment/team-names.ts';
+import type { UploadRecord } from '../../uploads/times/upload-record.ts';
 import { type Authorship, createUploadId, getUploadPath } from '../authorship.ts';
 import type { ClassSetup } from '../class-setup.ts';
 import type { Fact } from '../fact-schemas.ts';

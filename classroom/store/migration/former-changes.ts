@@ -2,8 +2,8 @@
 // for each member, with the entries that the team held. This is a frozen copy, so it must not follow
 // changes to today's rules. All logs are oldest first.
 import { isDeepStrictEqual } from 'node:util';
-import type { GradingRules } from '../../assignment/grading-rules.ts';
-import { type Extension, getExtendedDueMs } from '../../assignment/late-policy.ts';
+import type { GradingRules } from '../../inputs/assignment/grading-rules.ts';
+import { type Extension, getExtendedDueMs } from '../../inputs/assignment/late-policy.ts';
 import type { Adjustment, Override, TeamTable } from '../adjustments.ts';
 import { getChangeSubject } from '../current-changes.ts';
 import { hashRow } from '../hash-row.ts';

@@ -1,8 +1,9 @@
 // Earlier releases read some uploads differently, and so gave them other keys. Such an upload keeps
 // its key, because it would otherwise look like new work, which may be late.
-import { hashTree } from '../../intake/hash-tree.ts';
-import type { AttemptContents } from '../../intake/ingest-attempt.ts';
-import type { UploadRecord } from '../../times/upload-record.ts';
+
+import type { UploadRecord } from '../../uploads/times/upload-record.ts';
+import { hashTree } from '../../uploads/unpacking/hash-tree.ts';
+import type { AttemptContents } from '../../uploads/unpacking/ingest-attempt.ts';
 
 interface Upload extends Pick<UploadRecord, 'name' | 'serial' | 'evidence'> {
   readonly contents: AttemptContents;

@@ -1,7 +1,7 @@
 // What a team was in release 0.12.0, which had no record of authors. This is a frozen copy, so it
 // must not follow changes to today's rules.
 import { basename } from 'node:path';
-import type { UploadRecord } from '../../times/upload-record.ts';
+import type { UploadRecord } from '../../uploads/times/upload-record.ts';
 import type { StoredLearner } from '../parse-rows.ts';
 
 /** A team at one moment. Its name is empty if the roster doesn't have it. */

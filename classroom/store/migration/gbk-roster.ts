@@ -1,7 +1,7 @@
 import { decodeText } from '../../../text/index.ts';
-import type { Encoding } from '../../tables/encoding.ts';
-import { loadCodePages } from '../../tables/load-code-pages.ts';
-import { listNonAsciiWords } from '../../tables/readings.ts';
+import type { Encoding } from '../../inputs/tables/encoding.ts';
+import { loadCodePages } from '../../inputs/tables/load-code-pages.ts';
+import { listNonAsciiWords } from '../../inputs/tables/readings.ts';
 
 /**
  * A few names in GBK are also valid UTF-8, where 谢伟 reads as `лΰ`, and 0.13.0 could read such a file

@@ -1,10 +1,10 @@
 // What earlier releases stored in the `facts` table, and how to bring it up to date. They didn't
 // record a version, so each migration goes by the value's shape. Its result isn't validated yet.
 import { basename } from 'node:path';
-import { createProfiles, RosterComparison } from '../../assignment/compare-rosters.ts';
-import type { GradingRules } from '../../assignment/grading-rules.ts';
-import { type Rosters, toIdentity } from '../../assignment/identity.ts';
-import type { LearnerHistory } from '../../times/upload-record.ts';
+import { createProfiles, RosterComparison } from '../../inputs/assignment/compare-rosters.ts';
+import type { GradingRules } from '../../inputs/assignment/grading-rules.ts';
+import { type Rosters, toIdentity } from '../../inputs/assignment/identity.ts';
+import type { LearnerHistory } from '../../uploads/times/upload-record.ts';
 import type { Fact, FactName } from '../fact-schemas.ts';
 import { createNameLookup } from '../known-names.ts';
 import type { StoredLearner } from '../parse-rows.ts';

@@ -1,8 +1,9 @@
 // Before records had a version, they mixed evidence with conclusions, and some facts were only
 // stored as display text. This file's strings are what those versions wrote, so they never change.
-import type { SourcedTime } from '../../intake/sourced-time.ts';
-import type { LateMark, RosterTime, TimeEvidence } from '../../times/time-evidence.ts';
-import type { UploadRecord } from '../../times/upload-record.ts';
+
+import type { LateMark, RosterTime, TimeEvidence } from '../../uploads/times/time-evidence.ts';
+import type { UploadRecord } from '../../uploads/times/upload-record.ts';
+import type { SourcedTime } from '../../uploads/unpacking/sourced-time.ts';
 import { createUploadId, getUploadPath } from '../authorship.ts';
 
 interface UnversionedUpload

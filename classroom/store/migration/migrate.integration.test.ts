@@ -5,7 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readCatalog } from '../../../exercises/catalog.ts';
 import { courseRoot } from '../../../grader/course-root.ts';
-import { CourseClass } from '../../class.ts';
+import { CourseClass } from '../../commands/class.ts';
 import { openFileCopy, openFileStore } from '../file-store.ts';
 import { StoreFile } from '../store-file.ts';
 import { decemberGrades } from '../testing/december-grades.ts';

@@ -7,10 +7,10 @@ import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.t
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
 import { nightlyUnless } from '../../../test/support/nightly.ts';
 import { reportSkipped } from '../../../test/support/report-skipped.ts';
-import { hashBytes } from '../../intake/hash-tree.ts';
-import { unpack } from '../../setup/unpack.ts';
+import { unpack } from '../../results/setup/unpack.ts';
 import { reuseGradings } from '../../testing/reuse-gradings.ts';
 import { writeFiles } from '../../testing/write-archives.ts';
+import { hashBytes } from '../../uploads/unpacking/hash-tree.ts';
 import { openStore } from '../open-store.ts';
 import { findPostgres, TestPostgres } from '../postgres/testing/start-postgres.ts';
 import { StoreFile } from '../store-file.ts';

@@ -4,7 +4,7 @@ import iconv from 'iconv-lite';
 import { expect, it } from 'vitest';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
 import { createTempDir } from '../../../test/support/create-temp-dir.ts';
-import { unpack } from '../../setup/unpack.ts';
+import { unpack } from '../../results/setup/unpack.ts';
 import { reuseGradings } from '../../testing/reuse-gradings.ts';
 
 reuseGradings();

@@ -1,5 +1,5 @@
 import { lstatSync } from 'node:fs';
-import { encodePath } from '../../intake/file-name.ts';
+import { encodePath } from '../../uploads/unpacking/file-name.ts';
 
 const unpackingMs = 60_000;
 

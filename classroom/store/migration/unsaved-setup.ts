@@ -2,10 +2,10 @@
 // files, so the teacher has to pass them once more, unless the class used the defaults.
 import { createHash } from 'node:crypto';
 import type { Exercise } from '../../../exercises/index.ts';
-import { createDefaultAssignment } from '../../assignment/assignment.ts';
-import type { GradingRules } from '../../assignment/grading-rules.ts';
-import { ClassInputError } from '../../common/class-input-error.ts';
-import { shortenPath } from '../../common/shorten-path.ts';
+import { createDefaultAssignment } from '../../inputs/assignment/assignment.ts';
+import type { GradingRules } from '../../inputs/assignment/grading-rules.ts';
+import { ClassInputError } from '../../inputs/common/class-input-error.ts';
+import { shortenPath } from '../../inputs/common/shorten-path.ts';
 
 /** Hashes of the sorted exercise ids of each release that saved no setup. The list never grows. */
 const earlyReleases: readonly string[] = [

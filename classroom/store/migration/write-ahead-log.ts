@@ -4,7 +4,7 @@
 import { closeSync, openSync, readFileSync, readSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createTempFolder, removeTempFolder } from '../../../platform/index.ts';
-import { fileExists } from '../../common/file-errors.ts';
+import { fileExists } from '../../inputs/common/file-errors.ts';
 import { adjustmentTables } from '../adjustment-log.ts';
 import { isDamaged, StoreFile } from '../store-file.ts';
 

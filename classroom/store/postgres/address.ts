@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { ClassInputError } from '../../common/class-input-error.ts';
+import { ClassInputError } from '../../inputs/common/class-input-error.ts';
 
 /** Throws ClassInputError unless `text` is a PostgreSQL connection URL. */
 export function validateAddress(text: string): void {

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { courseVersion } from '../../../grader/index.ts';
-import { ClassInputError } from '../../common/class-input-error.ts';
+import { ClassInputError } from '../../inputs/common/class-input-error.ts';
 import { ClassData } from '../class-data.ts';
 import type { ClassStore } from '../class-store.ts';
 import { copyTables } from '../copy-tables.ts';

@@ -1,4 +1,4 @@
-import { ClassInputError } from '../../common/class-input-error.ts';
+import { ClassInputError } from '../../inputs/common/class-input-error.ts';
 
 /** A network or PostgreSQL error. */
 interface DatabaseError extends Error {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
-import { unpack } from '../../../classroom/setup/unpack.ts';
+import { unpack } from '../../../classroom/results/setup/unpack.ts';
 import { reuseGradings } from '../../../classroom/testing/reuse-gradings.ts';
 import { createRepository, git, writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { courseRoot } from '../../../grader/course-root.ts';

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
-import { CourseClass } from '../../../classroom/class.ts';
-import { MarkingServer } from '../../../classroom/marking/marking-server.ts';
+import { CourseClass } from '../../../classroom/commands/class.ts';
+import { MarkingServer } from '../../../classroom/commands/marking/marking-server.ts';
 import {
   findPostgres,
   TestPostgres,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
-import { unpack } from '../../../classroom/setup/unpack.ts';
+import { unpack } from '../../../classroom/results/setup/unpack.ts';
 import { ClassDatabase } from '../../../classroom/store/postgres/class-database.ts';
 import {
   findPostgres,

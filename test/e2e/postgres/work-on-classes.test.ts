@@ -1,9 +1,10 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { parseAssignment } from '../../../classroom/assignment/assignment.ts';
-import { CourseClass } from '../../../classroom/class.ts';
-import { graderVersion } from '../../../classroom/grading/grader-version.ts';
+import { CourseClass } from '../../../classroom/commands/class.ts';
+import { parseAssignment } from '../../../classroom/inputs/assignment/assignment.ts';
+import { graderVersion } from '../../../classroom/results/grading/grader-version.ts';
+import { workOnClasses } from '../../../classroom/results/workers/work-on-classes.ts';
 import { ClassDatabase } from '../../../classroom/store/postgres/class-database.ts';
 import {
   findPostgres,
@@ -11,7 +12,6 @@ import {
 } from '../../../classroom/store/postgres/testing/start-postgres.ts';
 import { writeProject } from '../../../classroom/testing/fake-projects.ts';
 import { writeFiles } from '../../../classroom/testing/write-archives.ts';
-import { workOnClasses } from '../../../classroom/workers/work-on-classes.ts';
 import { canGrade } from '../../../cluster/goals/concierge/class/testing/projects.ts';
 import type { Exercise } from '../../../exercises/index.ts';
 import { createTempDir } from '../../support/create-temp-dir.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { withClass } from '../../../bin/commands/class/change-class.ts';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
-import { getWorkView } from '../../../classroom/marking/marking-view.ts';
+import { getWorkView } from '../../../classroom/commands/marking/marking-view.ts';
 import { createTempDir } from '../../support/create-temp-dir.ts';
 import { nightly } from '../../support/nightly.ts';
 import { unpackStoredData } from './stored-data.ts';

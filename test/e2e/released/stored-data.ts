@@ -5,7 +5,7 @@ import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
-import { unpack } from '../../../classroom/setup/unpack.ts';
+import { unpack } from '../../../classroom/results/setup/unpack.ts';
 
 /** Unpacks the archive for the current test file. */
 export function unpackStoredData() {
