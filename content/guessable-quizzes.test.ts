@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { checkGuessableQuizzes } from './guessable-quizzes.ts';
-import type { Lesson } from './lesson.ts';
+import type { Question } from './lesson.ts';
 
 /**
- * Builds a lesson with one question per length. The correct choice has that many characters, and
+ * Builds one question per length. The correct choice has that many characters, and
  * the wrong ones have 5.
  */
-function lessonWith(...lengths: number[]): Lesson {
-  const questions = lengths.map((length, index) => ({
+function questionsWith(...lengths: number[]): Question[] {
+  return lengths.map((length, index) => ({
     id: `q${index}`,
     question: '?',
     choices: [5, length, 5].map((chars, position) => ({
@@ -16,12 +16,11 @@ function lessonWith(...lengths: number[]): Lesson {
       why: '',
     })),
   }));
-  return { file: 'a.md', blocks: [{ type: 'quiz', questions }] } as unknown as Lesson;
 }
 
 it('reports a quiz whose correct choices are usually the longest', () => {
-  expect(checkGuessableQuizzes(lessonWith(9, 4, 5))).toEqual([]);
-  const [error] = checkGuessableQuizzes(lessonWith(9, 9, 5));
+  expect(checkGuessableQuizzes('a.md', questionsWith(9, 4, 5))).toEqual([]);
+  const [error] = checkGuessableQuizzes('a.md', questionsWith(9, 9, 5));
   expect(error?.message).toContain('q0, q1 is easy to guess');
   expect(error?.message).toContain('2 of 3');
 });

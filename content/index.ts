@@ -20,6 +20,7 @@ export {
   type Lesson,
   type LessonBlock,
   type LessonHead,
+  listBugQuestions,
   listCheckpointQuestions,
   listExperimentInputs,
   listQuestions,

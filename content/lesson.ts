@@ -58,6 +58,8 @@ export interface QuizBlock {
   readonly questions: readonly Question[];
   /** The questions that the lesson doesn't show, so that they're new in a checkpoint. */
   readonly checkpointQuestions?: readonly Question[];
+  /** The questions with a `bug`, which only the recap asks. */
+  readonly bugQuestions?: readonly Question[];
 }
 
 /** A text diagram of at most 76 columns, with a description for screen readers. */
@@ -129,14 +131,25 @@ export interface Question {
   readonly id: string;
   /** Whether only checkpoints ask it. */
   readonly checkpoint?: boolean;
+  readonly bug?: Bug;
   /** One paragraph of Markdown, like a choice's `text` and `why`. */
   readonly question: string;
   readonly choices: readonly Choice[];
 }
 
+/** The symptom in a "Which bug is this?" question. */
+export interface Bug {
+  /** The exercise whose code has the bug. */
+  readonly exercise: string;
+  /** Shell commands, and what they print on a cluster that runs the correct choice's mutant. */
+  readonly output: string;
+}
+
 export interface Choice {
   readonly text: string;
   readonly correct: boolean;
+  /** In a question with a `bug`, the mutant that this choice describes. */
+  readonly mutant?: string;
   /** Explains why the choice is right or wrong. */
   readonly why: string;
 }
@@ -149,4 +162,9 @@ export function listQuestions(lesson: Pick<Lesson, 'blocks'>): Question[] {
 /** Lists the questions that a lesson reserves for checkpoints. */
 export function listCheckpointQuestions({ blocks }: Pick<Lesson, 'blocks'>): Question[] {
   return blocks.flatMap((block) => (block.type === 'quiz' && block.checkpointQuestions) || []);
+}
+
+/** Lists a lesson's "Which bug is this?" questions. */
+export function listBugQuestions({ blocks }: Pick<Lesson, 'blocks'>): Question[] {
+  return blocks.flatMap((block) => (block.type === 'quiz' && block.bugQuestions) || []);
 }

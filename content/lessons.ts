@@ -46,5 +46,6 @@ function shuffleQuizChoices(block: LessonBlock): LessonBlock {
     ...block,
     questions: block.questions.map(shuffle),
     checkpointQuestions: block.checkpointQuestions?.map(shuffle) ?? [],
+    bugQuestions: block.bugQuestions?.map(shuffle) ?? [],
   };
 }

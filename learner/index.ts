@@ -214,6 +214,7 @@ export {
   setPosition,
   setShowsAll,
 } from './progress/progress-state.ts';
+export { findLastReview, markReviewShown } from './progress/reviews.ts';
 export { findProjectProblems } from './project-problems.ts';
 export {
   countOwnLines,

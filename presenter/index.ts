@@ -37,7 +37,6 @@ export { type KitType, type KitTypes, listKitImports, searchKit } from './kit-ty
 export { readKitTypes } from './kit-types/read-kit-types.ts';
 export {
   checkpointWords,
-  listQuizQuestions,
   listReviewQuestions,
   type ReviewQuestion,
 } from './lesson/checkpoint.ts';
@@ -86,12 +85,16 @@ export { createWorkspacePort } from './ports/workspace-port.ts';
 export {
   findInterrupted,
   findLastWork,
-  findRecapLessons,
   formatRecap,
   isBackFromBreak,
-  pickRecapQuestions,
   recapWords,
 } from './recap.ts';
+export {
+  listRecapExercises,
+  listRecapQuestions,
+  pickRecapQuestions,
+  type RecapQuestion,
+} from './recap-questions.ts';
 export type { RunnerAction } from './runner-action.ts';
 export { findSceneFailures, findStepToStart } from './scene/find-scene-failures.ts';
 export { sanitizeSceneEvent } from './scene/sanitize-scene-event.ts';

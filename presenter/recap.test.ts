@@ -4,7 +4,6 @@ import { readCourseOutline } from '../learner/outline/course-outline.ts';
 import { isExercise, itemsOf, titleOf } from '../learner/outline/outline.ts';
 import { recordGrading } from '../learner/progress/exercise-progress.ts';
 import {
-  answerQuestion,
   markGoalReached,
   markLessonRead,
   markVisited,
@@ -13,7 +12,7 @@ import {
   reviewQuestion,
   setPlace,
 } from '../learner/progress/progress-state.ts';
-import { findRecapLessons, formatRecap, isBackFromBreak, pickRecapQuestions } from './recap.ts';
+import { formatRecap, isBackFromBreak } from './recap.ts';
 
 const { outline } = await readCourseOutline(courseRoot);
 const day = (number: number) => Date.UTC(2026, 4, number);
@@ -100,27 +99,4 @@ describe('the recap', () => {
     const progress = setPlace(read, { screen: 'lesson', id: 'etcd/gone' });
     expect(formatRecap(outline, progress)).toEqual([`Next: ${titleOf(warmUp!)}`]);
   });
-});
-
-it('only asks about lessons that were read', () => {
-  expect(findRecapLessons(outline, read)?.lessons).toEqual([lesson]);
-  expect(findRecapLessons(outline, noProgress)).toBeUndefined();
-});
-
-it('asks about the milestone of the latest lesson, whatever has passed since', () => {
-  const earlier = markLessonRead(noProgress, 'etcd/watch', day(1));
-  const progress = pass(markLessonRead(earlier, lesson, day(2)), 'etcd/watch', day(3));
-  expect(findRecapLessons(outline, progress)).toEqual({
-    milestone: outline.milestones[0],
-    lessons: [lesson],
-  });
-});
-
-it('asks two questions, starting with one that was missed', () => {
-  const choices = [{ correct: true }, { correct: false }];
-  const questions = ['a', 'b', 'c'].map((id) => ({ lesson, id, choices }));
-  expect(pickRecapQuestions(questions, answerQuestion(read, lesson, 'c', 1))).toMatchObject([
-    { id: 'c' },
-    {},
-  ]);
 });

@@ -1,6 +1,6 @@
-// What a learner sees first after a long break: a recap, and two questions on what they've read.
+// What a learner sees first after a long break, and the wording around the recap's questions.
+import type { LessonHead } from '../content/index.ts';
 import {
-  type CheckpointQuestion,
   countQuestionsLeft,
   findMilestoneOf,
   formatStepTitle,
@@ -12,12 +12,10 @@ import {
   itemsOf,
   listDone,
   listSteps,
-  type Milestone,
   type Outline,
   type OutlineItem,
   type PathStep,
   type Progress,
-  pickQuestions,
   projectStep,
   type StepFilter,
   titleOf,
@@ -27,12 +25,17 @@ import { joinSentences, plural, t } from '../text/messages.ts';
 import { findItem } from './find-item.ts';
 
 const longBreakMs = 7 * 24 * 60 * 60 * 1000;
-const recapQuestionCount = 2;
 
 /** The wording that every front end's recap shares. */
 export const recapWords = {
   title: () => t('Welcome back'),
-  offer: () => t("Warm up with two questions on what you've read"),
+  offer: (count: number) =>
+    count === 1
+      ? t("Warm up with a question on what you've built")
+      : t("Warm up with two questions on what you've built"),
+  bugTitle: () => t('Which bug is this?'),
+  takeaway: ({ title, summary }: Pick<LessonHead, 'title' | 'summary'>) =>
+    t('From “{title}”: {summary}', { title, summary }),
 };
 
 /** Returns whether the learner has done something, but nothing in the week before `now`. */
@@ -119,24 +122,4 @@ export function findInterrupted({ milestones }: Outline, progress: Progress): Pa
     getCheckpointStatus(milestone, progress) === 'finished' &&
     countQuestionsLeft(milestone, progress) === 0;
   return isOver ? undefined : toStep('checkpoint', milestone);
-}
-
-/** Returns the milestone that the learner last read a lesson of, and the lessons they've read in it. */
-export function findRecapLessons(
-  outline: Outline,
-  progress: Progress,
-): { readonly milestone: Milestone; readonly lessons: readonly string[] } | undefined {
-  const read = listDone(itemsOf(outline), progress).filter((item) => !isExercise(item));
-  const milestone = read.map((item) => findMilestoneOf(outline, item)).findLast(Boolean);
-  if (!milestone) return undefined;
-  const lessons = read.filter((item) => milestone.items.includes(item)).map(({ id }) => id);
-  return { milestone, lessons };
-}
-
-/** Picks the questions that most need a review, as a checkpoint does. */
-export function pickRecapQuestions<Question extends CheckpointQuestion>(
-  questions: readonly Question[],
-  progress: Progress,
-): Question[] {
-  return pickQuestions(questions, progress).slice(0, recapQuestionCount);
 }

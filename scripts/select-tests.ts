@@ -25,6 +25,7 @@ export const casesByFolder: readonly (readonly [RegExp, readonly string[]])[] = 
       'grader/traps/',
       'learner/update/stub-history.',
       'test/e2e/author-check.',
+      'test/e2e/bug-questions/',
       'test/e2e/cluster/scenes.',
       'test/e2e/site/points.',
       'test/e2e/site/scene-events.',
@@ -41,7 +42,10 @@ export const casesByFolder: readonly (readonly [RegExp, readonly string[]])[] = 
       'test/e2e/real-goals/',
     ],
   ],
-  [/^lessons\/([^/]+\/)\d+-([^/]+)\//, ['test/e2e/lessons/try', 'test/e2e/site/simulations/']],
+  [
+    /^lessons\/([^/]+\/)\d+-([^/]+)\//,
+    ['test/e2e/bug-questions/', 'test/e2e/lessons/try', 'test/e2e/site/simulations/'],
+  ],
   [/^cluster\/conformance\/areas\/([^/]+)\//, ['test/e2e/conformance.']],
 ];
 

@@ -30,7 +30,7 @@ import { listPassages } from './reading/search/passages.ts';
 import { writeSimulation } from './simulation/build.ts';
 import { readDeclarations } from './types/read-declarations.ts';
 import { declarationsName } from './types/type-files.ts';
-import { typesetCheckpoints } from './workbench/checkpoint-text.ts';
+import { typesetCheckpoints, typesetRecap } from './workbench/checkpoint-text.ts';
 import { typesetExercises } from './workbench/exercise/exercise-text.ts';
 import { workbenchPage } from './workbench/page.ts';
 
@@ -99,6 +99,10 @@ function writeLanguageAssets(course: Course, metafiles: readonly Metafile[], out
   );
   for (const [name, texts] of withMessages(catalog, () => typesetCheckpoints(course)))
     write(name, JSON.stringify(texts));
+  write(
+    `recap.${language}.json`,
+    JSON.stringify(withMessages(catalog, () => typesetRecap(course))),
+  );
   for (const [name, html] of typesetExercises(course)) write(name, JSON.stringify(html));
   if (catalog) {
     for (const asset of listMessageAssets(catalog, metafiles)) write(...asset);

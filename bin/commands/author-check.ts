@@ -9,6 +9,8 @@ import {
   checkTranslationFile,
   checkTranslations,
   findEarlyTerms,
+  listBugQuestions,
+  listQuestions,
   readGlossary,
   readLessons,
 } from '../../content/index.ts';
@@ -140,9 +142,15 @@ function checkLessons(catalog: readonly Exercise[]): Finding[] {
       ...lessons.flatMap((lesson) =>
         warnIfCustom(lesson, [
           ...checkLessonSize(lesson),
-          ...checkGuessableQuizzes(lesson),
+          ...checkGuessableQuizzes(lesson.file, listQuestions(lesson)),
+          ...checkBugExercises(lesson, catalog),
           ...checkSourceLinks(lesson.file),
         ]),
+      ),
+      // A lesson has too few bug questions to tell, so they're judged together.
+      ...checkGuessableQuizzes(
+        join(courseRoot, 'lessons'),
+        lessons.filter(isBuiltIn).flatMap(listBugQuestions),
       ),
       ...checkTermOrder(lessons, catalog),
     ];
@@ -150,6 +158,22 @@ function checkLessons(catalog: readonly Exercise[]): Finding[] {
     if (error instanceof AuthorError) return [error];
     throw error;
   }
+}
+
+/** The recap finds a bug question through its exercise's lesson, so it would never ask any other. */
+function checkBugExercises(lesson: Lesson, catalog: readonly Exercise[]): AuthorError[] {
+  const own = catalog.filter((exercise) => exercise.lesson === lesson.id).map(({ id }) => id);
+  return listBugQuestions(lesson)
+    .filter(({ bug }) => !own.includes(bug!.exercise))
+    .map(
+      ({ id, bug }) =>
+        new AuthorError(
+          lesson.file,
+          `question "${id}"`,
+          `is about "${bug!.exercise}", which isn't an exercise of this lesson`,
+          "correct the id, or move the question to that exercise's lesson",
+        ),
+    );
 }
 
 /** Releases add terms and move them, so a finding that's due to custom content is only a warning. */

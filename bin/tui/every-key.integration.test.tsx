@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
 import { readCourseOutline } from '../../learner/index.ts';
+import { getCourseLessons } from '../../test/support/course-lessons.ts';
 import { detectTheme } from '../theme/theme.ts';
 import { drawFrame } from './app-frame.ts';
 import { type AppState, frontScreen, getActiveMode, getKeyContext, pressKey } from './app-state.ts';
@@ -55,7 +56,18 @@ const scenarios: readonly (readonly [FixtureOptions, ...Input[]])[] = [
   [{ progress: partialProgress }, 'right', 'right', 'i'],
   [{ progress: partialProgress, outline }, 'g', 'j', 'j', 'j', 'j', 'enter', '1', '2', 'enter'],
   [{ progress: partialProgress }, 'a', 'G', 'enter'],
-  [{ progress: partialProgress, outline, now: Date.UTC(2026, 5) }, 'enter', 'j', 'enter', 'enter'],
+  [
+    {
+      progress: partialProgress,
+      outline,
+      now: Date.UTC(2026, 5),
+      recapLessons: getCourseLessons(),
+    },
+    'enter',
+    'j',
+    'enter',
+    'enter',
+  ],
   [{ progress: partialProgress }, 'r', 'enter', 'enter', 'h', reachGoal, 'x', 'y'],
   [{ progress: partialProgress }, '/', 'p', 'enter', 'n', 'esc', 'left', 'f', 'r', 'down'],
   [{ progress: partialProgress }, 'f', ...'tombstone', 'enter', 'esc', 'esc', 'ctrl+u', 'z'],

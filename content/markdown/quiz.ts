@@ -6,6 +6,7 @@ import { readYaml, text, withErrorLocation } from '../yaml.ts';
 const ChoiceSchema = v.strictObject({
   text,
   correct: v.optional(v.boolean(), false),
+  mutant: v.exactOptional(text),
   /** Shown after the reader picks this choice, to explain why it's right or wrong. */
   why: text,
 });
@@ -17,6 +18,7 @@ const QuestionSchema = v.strictObject({
   ),
   checkpoint: v.exactOptional(v.boolean()),
   question: text,
+  bug: v.exactOptional(v.strictObject({ exercise: text, output: text })),
   choices: v.pipe(v.array(ChoiceSchema), v.minLength(2, 'provide at least two choices')),
 });
 
@@ -45,6 +47,13 @@ function readQuestion(value: unknown, file: string, part: string): Question {
       `${part} ("${question.id}")`,
       correct === 0 ? 'has no correct choice' : `has ${correct} correct choices`,
       'mark exactly one choice with `correct: true`',
+    );
+  if (question.choices.some(({ mutant }) => Boolean(mutant) !== Boolean(question.bug)))
+    throw new AuthorError(
+      file,
+      `${part} ("${question.id}")`,
+      question.bug ? 'has a choice without a `mutant`' : 'names a `mutant`, but has no `bug`',
+      'give the question a `bug`, and each choice a `mutant`',
     );
   return question;
 }

@@ -116,6 +116,16 @@ describe('authoring errors', () => {
       /has 2 correct choices. Fix: mark exactly one/,
     ],
     [
+      'a mutant in a question without a bug',
+      choices('    - {text: a, why: b, correct: true, mutant: m}\n    - {text: c, why: d}'),
+      /names a `mutant`, but has no `bug`/,
+    ],
+    [
+      'a bug whose choices name no mutants',
+      writeFence('quiz', `${question('why')}\n  bug: {exercise: etcd/watch, output: ERROR}`),
+      /has a choice without a `mutant`/,
+    ],
+    [
       'a question with only one choice',
       choices('    - {text: a, why: b, correct: true}'),
       /question 1, choices.*provide at least two choices/,

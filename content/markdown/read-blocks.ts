@@ -1,7 +1,12 @@
 import type { Token } from 'marked';
 import { AuthorError } from '../../exercises/index.ts';
 import type { Glossary } from '../glossary.ts';
-import { type LessonBlock, listCheckpointQuestions, listQuestions } from '../lesson.ts';
+import {
+  type LessonBlock,
+  listBugQuestions,
+  listCheckpointQuestions,
+  listQuestions,
+} from '../lesson.ts';
 import { readDiagram } from './diagram.ts';
 import { checkMarkdown, getFenceLanguage, isMoreHeading, lex, specialFences } from './markdown.ts';
 import { checkQuestionIds, readQuiz } from './quiz.ts';
@@ -17,7 +22,11 @@ export function readBlocks(body: string, glossary: Glossary, file: string): Less
     seen[fence] = (seen[fence] ?? 0) + 1;
     return readSpecialBlock(fence, group[0]!, file, `${fence} ${seen[fence]}`, glossary);
   });
-  checkQuestionIds([...listQuestions({ blocks }), ...listCheckpointQuestions({ blocks })], file);
+  const lesson = { blocks };
+  checkQuestionIds(
+    [...listQuestions(lesson), ...listCheckpointQuestions(lesson), ...listBugQuestions(lesson)],
+    file,
+  );
   checkMoreIsLast(blocks, file);
   return blocks;
 }
@@ -83,7 +92,8 @@ function readQuizBlock(yaml: string, glossary: Glossary, file: string, part: str
   }
   return {
     type: 'quiz',
-    questions: questions.filter(({ checkpoint }) => !checkpoint),
+    questions: questions.filter(({ checkpoint, bug }) => !checkpoint && !bug),
     checkpointQuestions: questions.filter(({ checkpoint }) => checkpoint),
+    bugQuestions: questions.filter(({ bug }) => bug),
   };
 }

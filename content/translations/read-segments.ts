@@ -157,17 +157,23 @@ export class SegmentReader {
   }
 
   private readQuestions({ text }: Tokens.Code): Segment[] {
-    return readQuiz(text, this.file, 'the quiz').map(({ id, checkpoint, question, choices }) => ({
-      ...this.readProse('question', lex(question), `id: ${id}`, [
-        `id: ${id}`,
-        ...(checkpoint ? ['checkpoint: true'] : []),
-      ]),
-      parts: choices.map(({ text, why, correct }) => {
-        this.line += 1;
-        const invariants = correct ? ['correct: true'] : [];
-        return this.readProse('choice', lex(`${text}\n\n${why}`), 'text:', invariants);
+    return readQuiz(text, this.file, 'the quiz').map(
+      ({ id, checkpoint, bug, question, choices }) => ({
+        ...this.readProse('question', lex(question), `id: ${id}`, [
+          `id: ${id}`,
+          ...(checkpoint ? ['checkpoint: true'] : []),
+          ...(bug ? [`exercise: ${bug.exercise}`, `output: ${bug.output}`] : []),
+        ]),
+        parts: choices.map(({ text, why, correct, mutant }) => {
+          this.line += 1;
+          const invariants = [
+            ...(correct ? ['correct: true'] : []),
+            ...(mutant ? [`mutant: ${mutant}`] : []),
+          ];
+          return this.readProse('choice', lex(`${text}\n\n${why}`), 'text:', invariants);
+        }),
       }),
-    }));
+    );
   }
 
   /** An experiment must do the same thing, and have the same answers, in every language. */

@@ -32,7 +32,7 @@ export interface Answer {
   /** When `first` and `last` were saved, for merging. Earlier versions wrote neither. */
   readonly firstAt?: number;
   readonly lastAt?: number;
-  /** When a checkpoint last asked the question, if one has. */
+  /** When it was last answered in a checkpoint or the recap, if it has been. */
   readonly reviewedAt?: number;
 }
 
@@ -106,8 +106,9 @@ export interface Progress {
   /** The id of the milestone that the learner chose. Absent while they follow the core path. */
   readonly milestone?: string;
   /**
-   * When each step was last skipped, by `getSkipKey`. Progress that has `current` but lacks this
-   * field is from 0.12.0 or earlier, and needs `upgradeProgress`.
+   * When each step was last skipped, by `getSkipKey`, and when the recap last showed each question.
+   * Progress that has `current` but lacks this field is from 0.12.0 or earlier, and needs
+   * `upgradeProgress`.
    */
   readonly skipped?: Readonly<Record<string, number>>;
   /** The `Ending` whose finale was last shown, if any. */

@@ -10,7 +10,7 @@ import { plural, t } from '../../text/messages.ts';
 /** A question that is asked outside its lesson. */
 export type ReviewQuestion = Question & CheckpointQuestion;
 
-/** Lists the questions that these lessons ask themselves. A recap repeats those. */
+/** Lists the questions that these lessons ask themselves. */
 export function listQuizQuestions(lessons: readonly Lesson[]): ReviewQuestion[] {
   return lessons.flatMap((lesson) =>
     listQuestions(lesson).map((question) => ({ ...question, lesson: lesson.id })),

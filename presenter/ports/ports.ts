@@ -64,7 +64,9 @@ export interface ProgressPort {
   saveLessonRead(lesson: string): void;
   saveAnswer(lesson: string, question: string, choice: number): void;
   saveCheckpointAnswer(milestone: string, question: CheckpointQuestion, choice: number): void;
-  /** Saves the answer to a question that was asked again outside a checkpoint. */
+  /** Saves that the recap showed these questions, so that it shows no more today. */
+  saveReviewShown(questions: readonly CheckpointQuestion[]): void;
+  /** Saves the answer to one of the recap's questions. */
   saveReview(question: CheckpointQuestion, choice: number): void;
   /** Saves the reading position in an exercise's brief. */
   saveBriefPosition(exercise: string, position: Position): void;

@@ -5,6 +5,7 @@ import {
   markEndSeen,
   markGoalReached,
   markLessonRead,
+  markReviewShown,
   markSkipped,
   markSolutionSeen,
   markVisited,
@@ -45,6 +46,8 @@ export function createProgressPort(context: LearnerContext): ProgressPort {
       update((before) => answerQuestion(before, lesson, question, choice)),
     saveCheckpointAnswer: (id, question, choice) =>
       update((before) => answerCheckpoint(before, id, question, choice, Date.now())),
+    saveReviewShown: (questions) =>
+      update((before) => markReviewShown(before, questions, Date.now())),
     saveReview: ({ lesson, id }, choice) =>
       update((before) => reviewQuestion(before, lesson, id, choice, Date.now())),
     saveBriefPosition: (exercise, position) =>

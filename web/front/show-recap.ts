@@ -1,12 +1,6 @@
 /// <reference lib="dom" />
 
-import {
-  findRecapLessons,
-  formatRecap,
-  isBackFromBreak,
-  recapWords,
-  systemClock,
-} from '../../presenter/index.ts';
+import { formatRecap, isBackFromBreak, recapWords, systemClock } from '../../presenter/index.ts';
 import { markup } from '../../text/index.ts';
 import { recapAddress } from '../frame/addresses.ts';
 import { element } from '../frame/element.ts';
@@ -14,20 +8,23 @@ import { worksInBrowser } from '../frame/site-steps.ts';
 import { pageUrl } from '../frame/site-url.ts';
 import { readPageOutline } from '../reading/page-outline.ts';
 import { watchProgress } from '../storage/page-progress.ts';
+import { fetchRecap } from '../workbench/fetch-recap.ts';
 
-/** Shows a recap on the front page after a long break, with a link to its questions. */
+/** Shows a recap on the front page after a long break, and a link to any questions that are due. */
 export function showRecap(): void {
   const { outline } = readPageOutline();
   const host = element('recap');
-  watchProgress((progress) => {
-    host.hidden = !isBackFromBreak(outline, progress, systemClock.now());
+  watchProgress(async (progress) => {
+    const isAfterBreak = isBackFromBreak(outline, progress, systemClock.now());
+    const { due } = await fetchRecap(outline, progress);
+    host.hidden = !isAfterBreak && due.length === 0;
     if (host.hidden) return;
-    const lines = formatRecap(outline, progress, worksInBrowser).map(
-      (text) => markup`<p>${text}</p>`,
-    );
+    const lines =
+      isAfterBreak &&
+      formatRecap(outline, progress, worksInBrowser).map((text) => markup`<p>${text}</p>`);
     const offer =
-      findRecapLessons(outline, progress) !== undefined &&
-      markup`<p><a href="${pageUrl(recapAddress)}">${recapWords.offer()}</a></p>`;
+      due.length > 0 &&
+      markup`<p><a href="${pageUrl(recapAddress)}">${recapWords.offer(due.length)}</a></p>`;
     const { text } = markup`<h2>${recapWords.title()}</h2>${lines}${offer}`;
     // The click that focuses the window would be lost if its link were replaced.
     if (host.dataset.shown !== text) host.innerHTML = text;

@@ -17,7 +17,7 @@ export function typesetQuestion(
   const label = `question_${question.id}`;
   return markup`<div class="question" role="group" aria-labelledby="${label}" data-question="${question.id}">
 <p id="${label}"><small>${caption}</small> ${typesetLine(inlineMarkdown(question.question), context)}</p>
-${question.choices.map((choice) => typesetChoice(choice, context))}
+${question.bug !== undefined && markup`<pre tabindex="0" lang="en"><code>${question.bug.output.trimEnd()}</code></pre>`}${question.choices.map((choice) => typesetChoice(choice, context))}
 <p class="visually-hidden" role="status"></p>
 </div>`;
 }

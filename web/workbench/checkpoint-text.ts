@@ -1,5 +1,7 @@
-// Typesets the checkpoints' questions when the site is built, because the workbench has no lessons.
+// Typesets the questions of the checkpoints and the recap when the site is built, because the
+// workbench has no lessons.
 import { type Goal, readGoals } from '../../cluster/index.ts';
+import { inlineMarkdown } from '../../content/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import {
   type CheckpointQuestion,
@@ -8,23 +10,31 @@ import {
 } from '../../learner/index.ts';
 import {
   checkpointWords,
-  listQuizQuestions,
+  listRecapQuestions,
   listReviewQuestions,
+  type RecapQuestion,
   type ReviewQuestion,
+  recapWords,
 } from '../../presenter/index.ts';
 import type { Course } from '../reading/course.ts';
-import type { RenderContext } from '../reading/typeset-line.ts';
+import { type RenderContext, typesetLine } from '../reading/typeset-line.ts';
 import { typesetQuestion } from '../reading/typeset-question.ts';
 
 /** What a checkpoint shows, in one language. */
 export interface CheckpointTexts {
   /** The questions that it can ask. In `html`, a question's id is its index in this list. */
   readonly questions: readonly (CheckpointQuestion & { readonly html: string })[];
-  /** The quiz questions of the milestone's own lessons, in the same form, for the recap. */
-  readonly recapQuestions: CheckpointTexts['questions'];
   /** The titles of the milestone and its goal. */
   readonly titles: { readonly milestone: string; readonly goal: string };
   readonly needs: Goal['needs'];
+}
+
+/** What the recap shows, in one language. */
+export interface RecapTexts {
+  /** The questions that it can ask, in the same form as a checkpoint's. */
+  readonly questions: readonly (RecapQuestion & { readonly html: string })[];
+  /** The HTML that follows an answer, by lesson. */
+  readonly takeaways: Readonly<Record<string, string>>;
 }
 
 /** Typesets every checkpoint in the course's language, keyed by its file name among the assets. */
@@ -36,13 +46,26 @@ export function typesetCheckpoints(course: Course): [name: string, texts: Checkp
     const titles = { milestone: milestone.title, goal: title };
     const reviewed = findLessons(listReviewedMilestones(course.outline, milestone), course);
     const questions = typesetQuestions(listReviewQuestions(reviewed), course);
-    const recapQuestions = typesetQuestions(
-      listQuizQuestions(findLessons([milestone], course)),
-      course,
-    );
-    const texts = { questions, recapQuestions, titles, needs };
+    const texts = { questions, titles, needs };
     return [`checkpoints/${milestone.number}.${language}.json`, texts];
   });
+}
+
+/** Typesets the recap's questions and their lessons' summaries. */
+export function typesetRecap(course: Course): RecapTexts {
+  const questions = listRecapQuestions(course.lessons, course.outline);
+  const lessons = course.lessons.filter(({ id }) => questions.some(({ lesson }) => lesson === id));
+  const takeaways = lessons.map((lesson) => [
+    lesson.id,
+    typesetLine(inlineMarkdown(recapWords.takeaway(lesson)), createContext(course)).text,
+  ]);
+  return {
+    questions: typesetQuestions(questions, course).map((texts, index) => {
+      const { exercises, isBug } = questions[index]!;
+      return { ...texts, exercises, isBug };
+    }),
+    takeaways: Object.fromEntries(takeaways),
+  };
 }
 
 function findLessons(milestones: readonly Milestone[], { lessons }: Course): Course['lessons'] {
@@ -56,22 +79,24 @@ function typesetQuestions(
   questions: readonly ReviewQuestion[],
   course: Course,
 ): CheckpointTexts['questions'] {
-  const { lessons, words } = course;
+  const context = createContext(course);
+  return questions.map((question, index) => {
+    const { title } = course.lessons.find((each) => each.id === question.lesson)!;
+    const caption = question.bug ? recapWords.bugTitle() : checkpointWords.source(title);
+    const html = typesetQuestion({ ...question, id: String(index) }, caption, context).text;
+    return { ...withoutTexts(question), html };
+  });
+}
+
+function createContext(course: Course): RenderContext {
   // `isControl` leaves out glossary terms, whose popovers are on the lesson pages.
-  const context: RenderContext = {
+  return {
     course,
-    words,
+    words: course.words,
     link: (address) => address,
     terms: new Set(),
     isControl: true,
   };
-  return questions.map((question, index) => {
-    const caption = checkpointWords.source(
-      lessons.find((each) => each.id === question.lesson)!.title,
-    );
-    const html = typesetQuestion({ ...question, id: String(index) }, caption, context).text;
-    return { ...withoutTexts(question), html };
-  });
 }
 
 function withoutTexts({ lesson, id, choices, quiz }: CheckpointQuestion): CheckpointQuestion {

@@ -7,6 +7,7 @@ import { watchDisk } from '../storage/workspace-files.ts';
 import { mountCheckpoint } from './checkpoint-view.ts';
 import { showMessage } from './dom.ts';
 import { ExerciseView } from './exercise/exercise-view.ts';
+import { fetchRecap } from './fetch-recap.ts';
 import {
   readRoute,
   routeTitle,
@@ -27,6 +28,7 @@ import { createWorkbench, type Workbench } from './workbench.ts';
 /** Opens the workspace, shows what the URL points to, and follows the URL from then on. */
 export async function launch(): Promise<void> {
   const workbench = createWorkbench();
+  await redirectToQuestion(workbench);
   let route: Route;
   let view = new AbortController();
   const navigate = async () => {
@@ -60,6 +62,13 @@ export async function launch(): Promise<void> {
   ];
   showMessage(markup`${notices.filter(Boolean).join(' ')}`);
   await navigate();
+}
+
+/** A launch that asks for nothing in particular begins with the day's question, if one is due. */
+async function redirectToQuestion({ outline, progress }: Workbench): Promise<void> {
+  if (location.hash !== '' || wasWorkspaceReplaced()) return;
+  const { due } = await fetchRecap(outline, progress.read());
+  if (due.length > 0 && location.hash === '') history.replaceState(null, '', '#recap');
 }
 
 async function openView(route: Route, workbench: Workbench, signal: AbortSignal): Promise<void> {

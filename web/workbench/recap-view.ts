@@ -1,39 +1,42 @@
 import {
-  findRecapLessons,
   formatRecap,
   initialQuiz,
-  pickRecapQuestions,
+  isBackFromBreak,
   recapWords,
   submitFinalAnswer,
 } from '../../presenter/index.ts';
 import { Markup, markup } from '../../text/index.ts';
+import { t } from '../../text/messages.ts';
 import { worksInBrowser } from '../frame/site-steps.ts';
-import { fetchJsonAsset } from '../grading/fetch-json-asset.ts';
 import { Quiz } from '../reading/quiz.ts';
-import type { CheckpointTexts } from './checkpoint-text.ts';
+import { fetchRecap } from './fetch-recap.ts';
+import { routeUrl } from './navigation.ts';
+import { findStartRoute } from './routes.ts';
 import type { Workbench } from './workbench.ts';
 
-/** Shows the recap after a long break, and its questions. The Next link skips them. */
+/** Shows where the learner stopped, and today's questions. Its links skip them. */
 export async function mountRecap(
   host: HTMLElement,
-  { outline, progress }: Workbench,
+  { outline, progress, clock }: Workbench,
   signal: AbortSignal,
 ): Promise<void> {
   const before = progress.read();
-  host.innerHTML =
-    markup`${formatRecap(outline, before, worksInBrowser).map((text) => markup`<p>${text}</p>`)}`.text;
+  const isAfterBreak = isBackFromBreak(outline, before, clock.now());
+  const lines = formatRecap(outline, before, worksInBrowser).slice(isAfterBreak ? 0 : -1);
+  host.innerHTML = markup`${lines.map((text) => markup`<p>${text}</p>`)}`.text;
   // This counts as a visit, so the recap doesn't come back on the next one.
   progress.savePlace(before.place);
 
-  const read = findRecapLessons(outline, before);
-  if (!read) return;
-  const { recapQuestions: questions } = await fetchJsonAsset<CheckpointTexts>(
-    `checkpoints/${read.milestone.number}.${document.documentElement.lang}.json`,
+  const { questions, takeaways, due } = await fetchRecap(outline, before);
+  if (signal.aborted || due.length === 0) return;
+  progress.saveReviewShown(due);
+  const asked = due.map(
+    ({ html, lesson }) =>
+      markup`${new Markup(html)}<p class="takeaway" hidden>${new Markup(takeaways[lesson]!)}</p>`,
   );
-  const candidates = read.lessons.flatMap((id) => questions.filter(({ lesson }) => lesson === id));
-  const picked = pickRecapQuestions(candidates, before);
-  if (signal.aborted || picked.length === 0) return;
-  const section = markup`<h2>${recapWords.offer()}</h2>${picked.map(({ html }) => new Markup(html))}`;
+  const start = routeUrl(findStartRoute(outline, before));
+  const section = markup`<h2>${recapWords.offer(due.length)}</h2>${asked}
+<p class="actions"><a class="button" href="${start}">${t('Continue')}</a></p>`;
   host.insertAdjacentHTML('beforeend', section.text);
 
   let state = initialQuiz;
@@ -42,5 +45,6 @@ export async function mountRecap(
     progress.saveReview(question, choice);
     state = submitFinalAnswer({ ...state, choice }, { ...question, id: index });
     quiz.show(state);
+    host.querySelectorAll<HTMLElement>('.takeaway')[due.indexOf(question)]!.hidden = false;
   }, host);
 }

@@ -1,5 +1,11 @@
 import { courseRoot } from '../../../grader/index.ts';
-import { nextStep, noProgress, readCourseOutline, restoreEditor } from '../../../learner/index.ts';
+import {
+  nextStep,
+  noProgress,
+  type Progress,
+  readCourseOutline,
+  restoreEditor,
+} from '../../../learner/index.ts';
 import {
   createGraderPort,
   createProgressPort,
@@ -7,6 +13,7 @@ import {
   createWorkspacePort,
   findExercise,
   LearnerContext,
+  listRecapExercises,
   systemClock,
 } from '../../../presenter/index.ts';
 import { activateLanguage, getActiveLanguage, getCurrentLanguage } from '../../choose-language.ts';
@@ -14,7 +21,7 @@ import type { ExitCode } from '../../exit-code.ts';
 import { readCurrentProgress } from '../../status.ts';
 import { printText } from '../../terminal.ts';
 import { runTerminalUi } from '../../tui/launch.tsx';
-import type { ContentPort } from '../../tui/ports.ts';
+import type { ContentPort, Lesson } from '../../tui/ports.ts';
 import { createClusterPort } from './cluster-port.ts';
 import { createContentPort } from './content-port.ts';
 import { createDebuggerPort } from './debugger-port.ts';
@@ -49,7 +56,15 @@ export async function launchUi(flag: string | undefined, id?: string): Promise<E
   // If a lesson was open, the first frame needs it. Otherwise the lesson parser loads after the
   // first frame.
   if (ports.progress.read().place.screen === 'lesson') await content.prepare();
-  const exited = runTerminalUi({ ...ports, grader, clock: systemClock, log, firstExercise });
+  const recapLessons = firstExercise ? [] : await readRecapLessons(content, ports.progress.read());
+  const exited = runTerminalUi({
+    ...ports,
+    grader,
+    clock: systemClock,
+    log,
+    firstExercise,
+    recapLessons,
+  });
   await content.prepare();
   preloadNextLesson(content, context);
   const summary = await exited;
@@ -69,6 +84,14 @@ export async function openLearnerContext(flag: string | undefined): Promise<Lear
   if (language !== initialLanguage) context.course = await readCourseOutline(courseRoot, language);
   await context.followAssignment();
   return context;
+}
+
+/** Leaves out a lesson that can't be read. Its error is reported if the learner opens it. */
+async function readRecapLessons(content: ContentPort, progress: Progress): Promise<Lesson[]> {
+  const exercises = listRecapExercises(content.outline(), progress, systemClock.now());
+  const ids = [...new Set(exercises.map(({ exercise }) => exercise.lesson))];
+  const results = await Promise.allSettled(ids.map(async (id) => content.lesson(id)));
+  return results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
 }
 
 /**

@@ -29,6 +29,7 @@ export function createScreenContext(ports: Ports, settings: SessionSettings): Sc
     editor: () => editor.name,
     editorInTerminal: () => editor.inTerminal,
     firstExercise: ports.firstExercise,
+    recapLessons: ports.recapLessons,
     highlight: null,
     definition: (term) => content.definition(term),
     partsOf: (simulation) => simulator.parts(simulation),

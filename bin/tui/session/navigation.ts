@@ -14,12 +14,7 @@ import {
   type OutlineItem,
   type PathStep,
 } from '../../../learner/index.ts';
-import {
-  findInterrupted,
-  findItem,
-  type ItemRef,
-  isBackFromBreak,
-} from '../../../presenter/index.ts';
+import { findInterrupted, findItem, type ItemRef } from '../../../presenter/index.ts';
 import type { Place } from '../ports.ts';
 import { findShownTask, navigateToStep } from '../screens/checkpoint/checkpoint-navigation.ts';
 import { type GoalState, isStep } from '../screens/goal/goal-state.ts';
@@ -40,12 +35,10 @@ export interface NavigationResult {
   readonly effects: readonly Effect[];
 }
 
-/** Opens the recap after a long break, unless an exercise was asked for, and else the saved place. */
+/** Opens the recap if it has something to say or to ask, and else the saved place. */
 export function openFirstScreens(context: ScreenContext): NavigationResult {
-  const { outline, progress, firstExercise, startedAt } = context;
-  if (firstExercise || !isBackFromBreak(outline, progress, startedAt))
-    return restoreScreens(context);
-  return openScreen([createHomeState(null)], createRecapState(context), context);
+  const recap = context.firstExercise ? undefined : createRecapState(context);
+  return recap ? openScreen([createHomeState(null)], recap, context) : restoreScreens(context);
 }
 
 /**
@@ -101,6 +94,7 @@ export function navigate(
   context: ScreenContext,
 ): NavigationResult {
   if (navigation.to === 'back') return activateTopScreen(screens.slice(0, -1), context);
+  if (navigation.to === 'saved-place') return restoreScreens(context);
   if (navigation.to === 'map')
     return activateTopScreen(
       navigation.item ? [createHomeState(navigation.item)] : screens.slice(0, 1),

@@ -9,6 +9,8 @@ export type Navigation =
   | { readonly to: 'back' }
   /** Goes to the home screen, optionally selecting an item. */
   | { readonly to: 'map'; readonly item?: PathStep | undefined }
+  /** Reopens the screens that the learner left last time. */
+  | { readonly to: 'saved-place' }
   /** Opens the help on top of the current screen. */
   | { readonly to: 'help' }
   /** Opens a lesson or exercise, or returns to it if it's already open. */

@@ -3,6 +3,7 @@ import { logAndDescribeError } from '../../../presenter/index.ts';
 import { t } from '../../../text/messages.ts';
 import type { Lesson } from '../ports.ts';
 import { messages } from '../screens/exercise/wording.ts';
+import { isRecap } from '../screens/recap/recap-state.ts';
 import type { Effect } from './effect.ts';
 import { openInEditor } from './open-in-editor.ts';
 import {
@@ -141,7 +142,12 @@ async function switchLanguage(services: SessionServices): Promise<void> {
   dispatch({ type: 'outline-read', outline: ports.content.outline() });
   dispatch({ type: 'goals-read', goals: ports.content.goals() });
   dispatch({ type: 'notices-received', notices: getWorkspaceNotices(ports.workspace) });
-  for (const { kind, id } of screens()) {
+  for (const screen of screens()) {
+    const { kind, id } = screen;
+    if (isRecap(screen)) {
+      for (const lesson of Object.keys(screen.lessons))
+        runEffect({ effect: 'read-lesson', id: lesson }, services);
+    }
     if (id && kind === 'lesson') runEffect({ effect: 'read-lesson', id }, services);
     if (id && kind === 'exercise') {
       dispatch({ type: 'text-read', exercise: id, text: ports.content.exercise(id) });

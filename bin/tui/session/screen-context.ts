@@ -21,6 +21,7 @@ import type {
   ConformanceScore,
   ExerciseItem,
   Goal,
+  Lesson,
   Outline,
   OutlineItem,
   Progress,
@@ -80,6 +81,7 @@ export interface ScreenContext extends SessionSettings {
   readonly editor: () => string | null;
   readonly editorInTerminal: () => boolean;
   readonly firstExercise?: string | undefined;
+  readonly recapLessons?: readonly Lesson[] | undefined;
   /** The syntax highlighter, once it has loaded. */
   readonly highlight: TypesetOptions['highlight'];
   readonly definition: (term: string) => string | undefined;

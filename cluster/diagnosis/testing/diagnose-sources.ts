@@ -31,7 +31,8 @@ export async function diagnoseSources(
   );
 }
 
-async function loadModule({ file }: Exercise, source: string): Promise<object> {
+/** Loads the source of an exercise's file in this process. */
+export async function loadModule({ file }: Exercise, source: string): Promise<object> {
   const { code } = await transformLearnerFile(file, source);
   const module = { exports: {} };
   compileFunction(code, ['module', 'require'], { filename: file })(module, () => kit);

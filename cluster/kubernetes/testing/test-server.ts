@@ -51,7 +51,7 @@ export class TestServer {
   }
 }
 
-async function readRequest(incoming: IncomingMessage): Promise<WebRequest> {
+export async function readRequest(incoming: IncomingMessage): Promise<WebRequest> {
   const chunks: Buffer[] = [];
   for await (const chunk of incoming) chunks.push(chunk);
   const { method = '', url = '' } = incoming;

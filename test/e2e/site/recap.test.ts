@@ -7,13 +7,21 @@ import { setClock } from './set-clock.ts';
 import { pollOptions } from './visitor.ts';
 
 /** The warm-up was passed and one lesson was read, on December 27, 2026. */
-const files = readFileSync(join(import.meta.dirname, 'stored-by-fab300bd.json'), 'utf8');
+const files: Record<string, string> = JSON.parse(
+  readFileSync(join(import.meta.dirname, 'stored-by-fab300bd.json'), 'utf8'),
+);
+
+function withPass(exercise: string, firstPassedAt: number): typeof files {
+  const progress = JSON.parse(files['.course/progress.json']!);
+  progress.exercises[exercise] = { ...progress.exercises['start/warm-up'], firstPassedAt };
+  return { ...files, '.course/progress.json': JSON.stringify(progress) };
+}
 
 describeInBrowsers((context) => {
-  async function storeProgress(path: string): Promise<void> {
+  async function storeProgress(path: string, stored = files): Promise<void> {
     const earlier = await context.visit(path, 'search/');
     await earlier.waitFor('Search');
-    await storeFiles(earlier, JSON.parse(files));
+    await storeFiles(earlier, stored);
     await earlier.close();
     setClock(context.host, Date.UTC(2027, 0, 10));
   }
@@ -35,6 +43,23 @@ describeInBrowsers((context) => {
     await storeProgress('once');
     const visitor = await context.visit('once', 'workbench.html');
     await visitor.waitFor(/Welcome back.*two questions/s);
+    await visitor.reload();
+    await visitor.waitFor('Run tests');
+  });
+
+  it('asks which bug it is three days after a pass, and only once that day', async () => {
+    await storeProgress('bug', withPass('etcd/watch', Date.UTC(2027, 0, 7)));
+    const front = await context.visit('bug');
+    await front.expectText('#recap').toMatch(/Welcome back.*a question/);
+    await front.close();
+    const visitor = await context.visit('bug', 'workbench.html');
+    await visitor.waitFor(/Which bug is this\?.*\$ kubectl/is);
+    expect(await visitor.listA11yViolations()).toEqual([]);
+    await visitor.click('.question summary');
+    await visitor.waitFor('From “');
+    await expect
+      .poll(() => readStoredFile(visitor, '.course/progress.json'), pollOptions)
+      .toContain('reviewedAt');
     await visitor.reload();
     await visitor.waitFor('Run tests');
   });

@@ -4,6 +4,7 @@ import {
   isAnsweredCorrectly,
   isExplained,
   type QuizState,
+  recapWords,
   wasTried,
 } from '../../../../presenter/index.ts';
 import {
@@ -28,12 +29,7 @@ export function drawQuestion(
   const active = quiz.focused === index;
   const bar = span('┃ ', active ? 'focus' : 'border');
   const lines = [
-    [
-      span(
-        t('Question {number} of {total}', { number: index + 1, total }),
-        active ? 'accent' : 'muted',
-      ),
-    ],
+    [span(formatHeading(question, index, total), active ? 'accent' : 'muted')],
     ...wrapLine(
       inlineMarkdown(question.question).map((part) => ({
         ...part,
@@ -42,12 +38,27 @@ export function drawQuestion(
       width - 2,
     ),
     [],
+    ...(question.bug ? [...outputLines(question.bug.output, width - 2), []] : []),
     ...question.choices.flatMap((_, choice) =>
       choiceLines(question, index, choice, quiz, active && quiz.choice === choice, width - 2),
     ),
     ...resultLines(question, quiz, active),
   ];
   return lines.map((text) => pickable([bar, ...text], 'question', index));
+}
+
+function formatHeading({ bug }: Question, index: number, total: number): string {
+  const position = t('Question {number} of {total}', { number: index + 1, total });
+  if (!bug) return position;
+  return total === 1 ? recapWords.bugTitle() : `${position} · ${recapWords.bugTitle()}`;
+}
+
+function outputLines(output: string, width: number): Line[] {
+  const lines = output
+    .trimEnd()
+    .split('\n')
+    .flatMap((line) => wrapLine([span(line)], width - 2));
+  return indentLines(lines, '  ');
 }
 
 /** Returns the index of the line on which a drawn question's choice starts. */

@@ -23,9 +23,9 @@ export const recapKeys: readonly KeyBinding<RecapState, ReviewKeyContext>[] = [
   ...reviewKeys(recapPage, submit, goToNextQuestion),
   {
     keys: [']', 'c'],
-    description: msg('Continue with the next step'),
+    description: msg('Continue with the course'),
     footer: { rank: 1, label: msg('key::continue') },
-    press: (state, context) => goToNextStep(state, context),
+    press: leave,
   },
   backKey,
   ...appKeys,
@@ -37,10 +37,14 @@ function pressEnter(state: RecapState, context: ScreenContext): Outcome<RecapSta
 }
 
 function goToNextQuestion(state: RecapState, context: ScreenContext): Outcome<RecapState> {
-  if (!hasMoreQuestions(state)) return goToNextStep(state, context);
-  // While the lessons load, a second press must not skip the first question.
-  const index = state.questions ? state.index + 1 : 0;
-  return { state: { ...state, ...atQuestion(index) } };
+  if (!hasMoreQuestions(state)) return leave(state, context);
+  return { state: { ...state, ...atQuestion(state.index + 1) } };
+}
+
+/** Opens the step that the recap named after a break, and else what the launch would have opened. */
+function leave(state: RecapState, context: ScreenContext): Outcome<RecapState> {
+  if (state.isAfterBreak) return goToNextStep(state, context);
+  return { state, navigation: { to: 'saved-place' } };
 }
 
 function submit(state: RecapState, context: ScreenContext, choice: number): Outcome<RecapState> {

@@ -1,4 +1,10 @@
-import { checkpointWords, formatRecap, recapWords } from '../../../../presenter/index.ts';
+import { inlineMarkdown } from '../../../../content/index.ts';
+import {
+  checkpointWords,
+  formatRecap,
+  getAnswer,
+  recapWords,
+} from '../../../../presenter/index.ts';
 import { clickable, type Line, span, wrapLine } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
 import { bodyRows } from '../../components/layout.ts';
@@ -22,17 +28,23 @@ function recapBlocks(state: RecapState, context: ScreenContext, width: number): 
   return [
     recap.flatMap((text) => wrapLine([span(text)], width)),
     [
-      ...(hasMoreQuestions(state) ? keyLines('enter', 'Enter', recapWords.offer()) : []),
+      ...(hasMoreQuestions(state)
+        ? keyLines('enter', 'Enter', recapWords.offer(state.questions.length))
+        : []),
       ...keyLines(']', ']', t('Continue with the next step')),
     ],
   ];
 }
 
 function questionBlocks({ questions, index, quiz, lessons }: RecapState, width: number): Line[][] {
-  const question = questions?.[index];
-  if (!question) return [];
+  const question = questions[index]!;
+  const lesson = lessons[question.lesson]!;
+  const isAnswered = getAnswer(question, quiz) !== undefined;
   return [
-    wrapLine([span(checkpointWords.source(lessons[question.lesson]!.title), 'muted')], width),
+    ...(question.bug
+      ? []
+      : [wrapLine([span(checkpointWords.source(lesson.title), 'muted')], width)]),
     drawQuestion(question, index, questions.length, { ...quiz, focused: index }, width),
+    ...(isAnswered ? [wrapLine(inlineMarkdown(recapWords.takeaway(lesson)), width)] : []),
   ];
 }

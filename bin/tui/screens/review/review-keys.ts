@@ -18,7 +18,11 @@ export function getReviewKeyContext(state: ReviewState, page: Page): ReviewKeyCo
   const question = getOpenQuestion(state);
   if (!question) return { isAsking: false, ...scrollEdges(page, state.top) };
   const { choice } = state.quiz;
-  return { isAsking: true, atTop: choice === 0, atEnd: choice === question.choices.length - 1 };
+  return {
+    isAsking: true,
+    atTop: choice === 0 && state.top === 0,
+    atEnd: choice === question.choices.length - 1,
+  };
 }
 
 /** Returns the keys that answer by number, and those that move. */
@@ -66,6 +70,8 @@ function move<State extends ReviewState>(state: State, page: Page, to: Movement)
   if (!question) return { ...state, top: moveTop(to, state.top, page) };
   const by = to === 'bottom' || to.endsWith('down') ? 1 : -1;
   const choice = Math.max(0, Math.min(question.choices.length - 1, state.quiz.choice + by));
+  // Above the first choice, there may be more of the question than fits on the screen.
+  if (by < 0 && state.quiz.choice === 0) return { ...state, top: moveTop(to, state.top, page) };
   // Keep the selected choice away from the bottom, so that all of it shows.
   const top = clampTop(findChoiceLine(page.lines, choice) - Math.floor(page.height * 0.7), page);
   return { ...state, quiz: { ...state.quiz, choice }, top };
