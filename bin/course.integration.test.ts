@@ -225,7 +225,7 @@ describe("a learner's workflow with plain commands", () => {
     expect((await runInProcess('grade', store.id)).out).not.toContain(command);
     solve();
     expect((await runInProcess('grade', store.id)).out).toContain(
-      `Read the real code: ${command}\n`,
+      `Read a guide to the real code: ${command}\n`,
     );
     expect((await runInProcess('grade', store.id, '--json')).out).not.toContain(command);
   });

@@ -17,3 +17,6 @@ export const firstOutageId = 'bookshop';
 
 /** The goal that follows the last milestone, and the lesson that prepares for it. */
 export const finalProject = { goal: 'concierge', lesson: 'controllers/client-libraries' } as const;
+
+/** The lesson that follows the core path's finale. It runs the real kube-apiserver, which needs Linux. */
+export const realApiserverLessonId = 'addons/the-real-one';

@@ -1,6 +1,6 @@
 // What an author has added to their copy of the course must keep passing `author check` after an
 // upgrade. A rule that an earlier release didn't have is therefore only a warning for it.
-import { finalProject, primerId } from './course-ids.ts';
+import { finalProject, primerId, realApiserverLessonId } from './course-ids.ts';
 import { coursePath } from './course-path.ts';
 import { type AuthorError, AuthorWarning } from './validate-content.ts';
 
@@ -9,7 +9,7 @@ const unlistedLessons = [
   primerId,
   finalProject.lesson,
   'kubelet/follow-a-pod',
-  'addons/the-real-one',
+  realApiserverLessonId,
 ];
 
 /** An exercise, which names its lesson, or a lesson. The two may have the same id. */

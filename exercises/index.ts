@@ -8,7 +8,13 @@ export {
   type SimulationOwner,
   secretFiles,
 } from './catalog.ts';
-export { finalProject, firstOutageId, primerId, storyId } from './course-ids.ts';
+export {
+  finalProject,
+  firstOutageId,
+  primerId,
+  realApiserverLessonId,
+  storyId,
+} from './course-ids.ts';
 export {
   type CoursePath,
   coursePath,

@@ -47,7 +47,12 @@ export { type Reporter, reporters } from './report/reporters.ts';
 export { formatResultsJson } from './report/results-json.ts';
 export { fitRows } from './report/rows.ts';
 export { describeOtherStep, formatStepReport } from './report/step-report.ts';
-export { parseStepNumber, translateAwaitedStep, translateStepTitle } from './report/step-title.ts';
+export {
+  formatOpenStep,
+  parseStepNumber,
+  translateAwaitedStep,
+  translateStepTitle,
+} from './report/step-title.ts';
 export { summarizeDifferences } from './report/summarize-differences.ts';
 export { formatTextReport, formatTypeErrors } from './report/text.ts';
 export { trapLines } from './report/trap-lines.ts';
@@ -105,6 +110,7 @@ export {
 } from './verdict/rules/scoring.ts';
 export {
   type EvaluatedStep,
+  estimateMinutes,
   evaluateSteps,
   findFailures,
   getCurrentStep,

@@ -92,6 +92,7 @@ export {
 } from './outline/milestones.ts';
 export {
   currentExercise,
+  findStepToSkip,
   getMilestoneOf,
   listSteps,
   type Move,
@@ -109,10 +110,12 @@ export {
   getEpilogue,
   getFullPath,
   getProjectLessons,
+  getRealApiserverLessons,
   getRecommendedOrder,
   isBonus,
   isDone,
   isExercise,
+  isLeftSkipped,
   isSameItem,
   itemsOf,
   listCoreMilestones,
@@ -128,7 +131,9 @@ export {
   titleOf,
 } from './outline/outline.ts';
 export {
+  describeOpenStep,
   type Ending,
+  formatPosition,
   formatStepCommand,
   formatStepTitle,
   isItem,
@@ -169,6 +174,7 @@ export { formatAssignment, type WeekRules } from './plan/week-assignment.ts';
 export { assignmentMessages } from './plan/wording.ts';
 export {
   chooseMilestone,
+  finishFinale,
   getChosenAt,
   isSkipped,
   markSkipped,

@@ -178,3 +178,5 @@ export {
   selectChoiceById,
   selectedChoice,
 } from './simulation/simulation-state.ts';
+export { skipWords } from './skip-wording.ts';
+export { listBuiltTakeaways, listTakeaways } from './takeaways.ts';

@@ -2,7 +2,9 @@
 import type { LessonHead } from '../content/index.ts';
 import {
   countQuestionsLeft,
+  describeOpenStep,
   findMilestoneOf,
+  formatPosition,
   formatStepTitle,
   getCheckpointStatus,
   isDone,
@@ -66,8 +68,8 @@ export function formatRecap(outline: Outline, progress: Progress, canOffer?: Ste
   const [next] = listSteps(outline, progress, canOffer);
   return [
     describeBuilt(outline, progress),
-    describeStop(outline, progress),
-    next && t('Next: {title}', { title: formatStepTitle(next) }),
+    describeStop(outline, progress, next),
+    next && t('Next: {title}', { title: formatPosition(next, progress) }),
   ].filter((text) => text !== undefined);
 }
 
@@ -89,7 +91,7 @@ function describeBuilt(outline: Outline, progress: Progress): string | undefined
   ]);
 }
 
-function describeStop(outline: Outline, progress: Progress): string | undefined {
+function describeStop(outline: Outline, progress: Progress, next?: PathStep): string | undefined {
   const task = findInterrupted(outline, progress);
   if (task) return t('You stopped partway through “{title}”.', { title: formatStepTitle(task) });
   const { screen, id } = progress.place;
@@ -98,6 +100,9 @@ function describeStop(outline: Outline, progress: Progress): string | undefined 
   const item = open && findItem(outline, open);
   if (!item) return undefined;
   const title = titleOf(item);
+  // If this exercise is next, the following line names its step.
+  const step = item !== next && describeOpenStep(item, progress);
+  if (step) return t('You stopped in “{title}”, at {step}.', { title, step });
   return isDone(item, progress)
     ? t('You stopped after “{title}”.', { title })
     : t('You stopped partway through “{title}”.', { title });

@@ -20,11 +20,12 @@ const builtFiles = ['dist/declared-types.json.gz', suiteHashesPath];
  */
 export function readCourseFiles(course: Course): Record<string, string> {
   const paths = Object.entries(filePatterns).flatMap(([dir, pattern]) => listFiles(dir, pattern));
-  // Lessons have their own pages, so the workbench only needs enough to put them in order.
+  // Lessons have their own pages, so the workbench only needs their order and their takeaways.
   const lessonHeads = JSON.stringify(course.lessons, [
     'id',
     'component',
     'title',
+    'summary',
     'minutes',
     'language',
   ]);

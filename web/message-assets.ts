@@ -19,15 +19,13 @@ export function listMessageAssets(
 ): Asset[] {
   const exercises = readCatalog(courseRoot);
   const sourcesOf = (bundle: string) => listSources(bundle, metafiles);
+  const exerciseFiles = exercises.map(({ id }) => `exercises/${id}/exercise.json`);
   // A page also holds the messages that it passes on to its worker.
   const pageSources = {
-    front: ['front', 'playground'].flatMap(sourcesOf),
+    front: [...['front', 'playground'].flatMap(sourcesOf), ...exerciseFiles],
     reading: sourcesOf('reading'),
     search: sourcesOf('search'),
-    workbench: [
-      ...sourcesOf('workbench'),
-      ...exercises.map(({ id }) => `exercises/${id}/exercise.json`),
-    ],
+    workbench: [...sourcesOf('workbench'), ...exerciseFiles],
   };
   const scripts = Object.entries(pageSources).map(
     ([bundle, sources]): Asset => [

@@ -168,7 +168,7 @@ function suggestWatching(exercise: Exercise): string[] {
 
 function suggestGuide(exercise: Exercise): string[] {
   return readGuide(exercise)
-    ? [t('Read the real code: npx course guide {id}', { id: exercise.id })]
+    ? [t('Read a guide to the real code: npx course guide {id}', { id: exercise.id })]
     : [];
 }
 
@@ -182,6 +182,7 @@ function announceEnding({ id }: Exercise, { outline, progress: file }: LearnerSe
     `\n${t('{achievement}.', { achievement: builtWords.endings[ending] })}`,
     t('Follow a Pod through your components: npx course scene finale'),
     t("See what you've built: npx course built"),
+    ...(isWindows ? [] : [t('Test your cluster: npx course cluster check')]),
     ...suggestFirstOutage(),
   ];
 }

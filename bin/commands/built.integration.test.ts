@@ -41,7 +41,7 @@ it("names the passing files that the cluster doesn't run, and leaves them out of
     tasks: [],
   };
   expect(builtWords.provided(built, ['etcd/watch', 'etcd/lease'])).toContain(
-    "The cluster doesn't run proxy/nftables.ts, so this covers 1 of its 2 components. The other component is the course's reference solution.",
+    "The live cluster doesn't run proxy/nftables.ts. The other component is the course's reference solution.",
   );
 });
 

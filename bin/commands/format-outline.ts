@@ -1,6 +1,7 @@
 import type { Paint } from '../../grader/index.ts';
 import {
   assignmentMessages,
+  describeOpenStep,
   exerciseProgress,
   followsLaterMilestones,
   formatAssignmentLines,
@@ -16,10 +17,13 @@ import {
   getEpilogue,
   getMilestoneOf,
   getProjectLessons,
+  getRealApiserverLessons,
   isBonus,
   isDone,
   isItem,
+  isLeftSkipped,
   isReached,
+  isSkipped,
   itemsOf,
   listAssignedSteps,
   listCoreMilestones,
@@ -38,7 +42,7 @@ import {
   toStep,
   type VerdictLookup,
 } from '../../learner/index.ts';
-import { checkpointWords } from '../../presenter/index.ts';
+import { checkpointWords, skipWords } from '../../presenter/index.ts';
 import {
   escapeControlChars,
   padToWidth,
@@ -88,12 +92,14 @@ export function formatOutline(
   const choices = followsLaterMilestones(outline, progress)
     ? formatChoices(outline, progress, paint)
     : [];
+  const hasSkips = itemsOf(outline).some((item) => isLeftSkipped(item, progress));
   const footer = [
     showAll
       ? t("✓ done  > next  ★ the core path, which builds a cluster's main components")
       : t('✓ done  > next'),
+    ...(hasSkips ? [`${skippedSymbol} ${skipWords.mark()}`] : []),
     ...(isAssignmentActive ? [] : [formatPathProgress(outline, progress)]),
-    ...formatNextLine(next),
+    ...formatNextLine(next, progress),
     showAll
       ? t('More practice: npx course cluster goal')
       : t('The full course: npx course list --all'),
@@ -107,8 +113,13 @@ export function formatOutline(
     .join('\n\n')}\n`;
 }
 
-/** Names a next step that isn't a lesson or an exercise, since its row may have scrolled away. */
-function formatNextLine(next: PathStep | undefined): string[] {
+/**
+ * Names a next step that isn't a lesson or an exercise, since its row may have scrolled away. For an
+ * exercise that's partly done, names where it continues.
+ */
+function formatNextLine(next: PathStep | undefined, progress: Progress): string[] {
+  const step = next && describeOpenStep(next, progress);
+  if (step) return [t('Next: {title}.', { title: step })];
   if (!next || isItem(next)) return [];
   const title = t('Next: {title}.', { title: formatStepTitle(next) });
   return [next.kind === 'milestone' ? title : `${title} ${formatStepCommand(next)}`];
@@ -124,6 +135,9 @@ function formatPath(
   const next = nextStep(outline, progress);
   const milestone = next?.kind === 'milestone' ? next.milestone : getMilestoneOf(outline, next);
   const milestones = next?.heart ? listCoreMilestones(outline) : [milestone ?? []].flat();
+  const afterCore = getRealApiserverLessons(outline);
+  if (afterCore.some((item) => item === next))
+    return [[paint('strong', t('After the core path')), ...formatCompactRows(afterCore, mark)]];
   // Commands can't skip the project, so the epilogue is listed along with it.
   if (milestones.length === 0)
     return [
@@ -190,7 +204,8 @@ function formatProjectRow(next: PathStep | undefined, progress: Progress, paint:
   const title = formatStepTitle(projectStep);
   if (isReached({ name: projectStep.id }, progress)) return `${paint('good', '✓')} ${title}`;
   const marker = next === projectStep ? paint('warning', '>') : '·';
-  return `${marker} ${title}  ${paint('quiet', formatStepCommand(projectStep))}`;
+  const row = `${marker} ${title}  ${paint('quiet', formatStepCommand(projectStep))}`;
+  return isSkipped(progress, projectStep) ? `${row}  (${skipWords.mark()})` : row;
 }
 
 function getQuizCommand(milestone: Milestone): string {
@@ -230,6 +245,7 @@ function formatAssignment(
 }
 
 const star = '★';
+const skippedSymbol = '»';
 
 /**
  * Formats one row per item, at most 80 columns wide. If `note` returns a string, it replaces the
@@ -250,7 +266,8 @@ function formatCompactRows(
 }
 
 function formatMarker(item: OutlineItem, progress: Progress, next: boolean, paint: Paint): string {
-  const symbol = isDone(item, progress) ? paint('good', '✓') : next ? paint('warning', '>') : '·';
+  const open = isLeftSkipped(item, progress) ? skippedSymbol : '·';
+  const symbol = isDone(item, progress) ? paint('good', '✓') : next ? paint('warning', '>') : open;
   return `${symbol} ${paint('quiet', paddedKindLabel(item.kind))}`;
 }
 

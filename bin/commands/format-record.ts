@@ -72,6 +72,7 @@ export function formatRecord(
     return formatStepReport(record, {
       ...reportOptions,
       steps,
+      exercise,
       passedBefore,
       summary: summary.trim(),
     });

@@ -9,6 +9,7 @@ import {
   getEpilogue,
   getFullPath,
   getProjectLessons,
+  getRealApiserverLessons,
   isDone,
   itemsOf,
   listLaterMilestones,
@@ -84,6 +85,7 @@ function formatPlainOutline(
   const sections = [
     ...assigned,
     { title: t('The core path'), items: getCorePath(outline) },
+    { title: t('After the core path'), items: getRealApiserverLessons(outline) },
     ...later,
     {
       title: `${t('Final project')}  ${formatStepCommand(projectStep)}`,

@@ -27,6 +27,7 @@ import { UsageError } from '../../platform/index.ts';
 import {
   checkpointWords,
   listReviewQuestions,
+  listTakeaways,
   type ReviewQuestion,
 } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
@@ -100,7 +101,7 @@ async function readCheckpointQuiz(
     record: (before, question, choice) =>
       answerCheckpoint(before, milestone.id, question, choice, Date.now()),
     revealsAnswers: true,
-    closing: addWorkspaceFlag(formatGoalOffer(milestone, language), { workspace }),
+    closing: addWorkspaceFlag(formatClosing(milestone, language), { workspace }),
   };
 }
 
@@ -113,9 +114,13 @@ function findMilestone({ milestones }: Outline, id: string): Milestone {
   );
 }
 
-function formatGoalOffer(milestone: Milestone, language: string): string {
+function formatClosing(milestone: Milestone, language: string): string {
   const goal = readGoals(courseRoot, language).find(({ name }) => name === milestone.goal)!;
   return [
+    `## ${t('Takeaways')}`,
+    listTakeaways(milestone)
+      .map(({ summary }) => `- ${summary}`)
+      .join('\n'),
     `## ${checkpointWords.goalHeading()}`,
     checkpointWords.goal(goal.title, milestone),
     describeObstacle(goal) ?? [],

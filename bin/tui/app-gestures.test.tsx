@@ -192,7 +192,7 @@ it('clicking a term in a brief shows its definition below', async () => {
 it('clicking the prompts opens the guide and then reveals its answer', async () => {
   openExercise();
   app.ports.saveAndGrade(passedRecord);
-  expect(await click('Press o to see the real code')).toContain('A guide to the real code');
+  expect(await click('Press o for a guide')).toContain('A guide to the real code');
   app.press('G');
   expect(await click('Press a to see the answer')).toContain('It keeps a tombstone.');
 });

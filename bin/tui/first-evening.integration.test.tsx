@@ -105,7 +105,7 @@ it('a new learner reads little and presses few keys before writing the first lin
   await capture('] shows the map', ']');
   expect(frames.at(-1)).toContain('kube-apiserver');
   await capture('The map offers the scene', 'down');
-  expect(frames.at(-1)).toContain('New scene: press w to watch');
+  expect(frames.at(-1)).toContain('Press w to watch');
   await capture('] opens the first lesson', ']');
   expect(await app.lastFrame()).toContain('The whole picture ›');
   expectGolden(import.meta.dirname, 'walk-first-evening', frames.join('\n\n'));

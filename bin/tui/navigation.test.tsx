@@ -36,7 +36,7 @@ it("a search in the brief doesn't hide the Next line after a pass", async () => 
 
 it('one Esc returns to the map after many steps with x and ]', () => {
   app = renderApp(inLesson());
-  app.press('x', ']', 'x', ']', 'x', ']', 'esc');
+  app.press('x', ']', 'y', 'x', ']', 'y', 'x', ']', 'y', 'esc');
   expect(front()).toBe('home');
 });
 

@@ -13,7 +13,9 @@ import { sceneScreen } from './screens/scene/scene-screen.ts';
 import type { Screen } from './screens/screen.ts';
 import type { ScreenState } from './screens/screen-state.ts';
 import { simulationScreen } from './screens/simulation/simulation-screen.ts';
+import { skipScreen } from './screens/skip/skip-screen.ts';
 import { summaryScreen } from './screens/summary/summary-screen.ts';
+import { takeawaysScreen } from './screens/takeaways/takeaways-screen.ts';
 import { tooSmallScreen } from './screens/too-small/too-small-screen.ts';
 import { typesScreen } from './screens/types/types-screen.ts';
 
@@ -22,6 +24,7 @@ export const screens = [
   homeScreen,
   lessonScreen,
   checkpointScreen,
+  takeawaysScreen,
   summaryScreen,
   simulationScreen,
   exerciseScreen,
@@ -32,6 +35,7 @@ export const screens = [
   goalListScreen,
   goalScreen,
   recapScreen,
+  skipScreen,
   helpScreen,
   firstRunScreen,
   tooSmallScreen,

@@ -33,7 +33,7 @@ it.each([
   for (const view of [
     JSON.stringify(parseResultRecord(record)),
     formatTextReport(record, exercise, { unfold: true }),
-    formatStepReport(record, { steps: getExerciseSteps(exercise) }),
+    formatStepReport(record, { exercise, steps: getExerciseSteps(exercise) }),
     formatExerciseMarkdown({ exercise, record }),
   ])
     expect(view.match(/hello \w+/g)).toEqual(['hello helper', 'hello file']);

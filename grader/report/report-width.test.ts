@@ -40,7 +40,7 @@ function createRecords({ id, file, points }: Exercise): ResultRecord[] {
 it("fits every exercise's verdicts in 80 columns, with whole commands and aligned points", () => {
   for (const exercise of readCatalog(courseRoot)) {
     for (const record of createRecords(exercise)) {
-      const options = { steps: getExerciseSteps(exercise), paint: bold };
+      const options = { exercise, steps: getExerciseSteps(exercise), paint: bold };
       const text = formatStepReport(record, options) + formatTextReport(record, exercise, options);
       const rows = stripVTControlCharacters(text).split('\n');
       expect(rows.filter((row) => widthOf(row) > 80 || /npx( course( \w+)?)?$/.test(row))).toEqual(

@@ -3,10 +3,12 @@ import { getExerciseSteps } from '../verdict/rules/steps.ts';
 import { createFakeRecord, createFakeTest } from '../verdict/testing/fake-record.ts';
 import { formatStepReport } from './step-report.ts';
 
-const steps = getExerciseSteps({
+const exercise = {
+  minutes: 50,
   points: { Replay: 60, Live: 30, Stories: 10 },
   steps: { 'Tell the past': ['Replay'], 'Go on live': ['Live', 'Stories'] },
-});
+};
+const steps = getExerciseSteps(exercise);
 const failing = { status: 'failed', message: 'The event of the put.', received: '[]' } as const;
 const notImplemented = {
   status: 'failed',
@@ -15,7 +17,7 @@ const notImplemented = {
 } as const;
 
 const report = (tests: ReturnType<typeof createFakeTest>[], passedBefore: string[] = []) =>
-  formatStepReport(createFakeRecord({ tests }), { steps, passedBefore });
+  formatStepReport(createFakeRecord({ tests }), { exercise, steps, passedBefore });
 
 describe('formatStepReport', () => {
   it('shows the output of the first test after a pass, and of every test when unfolded', () => {
@@ -24,7 +26,9 @@ describe('formatStepReport', () => {
     );
     expect(report(tests)).toMatch(/logged in Replay\nUse --unfold/);
     const record = createFakeRecord({ tests, status: 'passed' });
-    expect(formatStepReport(record, { steps, unfold: true }).match(/logged in/g)).toHaveLength(3);
+    expect(
+      formatStepReport(record, { exercise, steps, unfold: true }).match(/logged in/g),
+    ).toHaveLength(3);
   });
 
   it('says when unfolded that tests were skipped after a timeout', () => {
@@ -33,7 +37,7 @@ describe('formatStepReport', () => {
       createFakeTest('Replay', 'b', { status: 'not-run' }),
       createFakeTest('Live', 'c'),
     ];
-    const text = formatStepReport(createFakeRecord({ tests }), { steps, unfold: true });
+    const text = formatStepReport(createFakeRecord({ tests }), { exercise, steps, unfold: true });
     expect(text).toContain('1 test was skipped because your code crashed or ran out of time');
   });
 
@@ -44,7 +48,9 @@ describe('formatStepReport', () => {
       createFakeTest('Stories', 'c', notImplemented),
     ]);
     expect(text).toContain('✓ Step 1 of 2 passes: Tell the past.');
-    expect(text).toContain('Next: step 2, Go on live (etcd/watch.ts:12).');
+    expect(text).toContain(
+      'This is a good place to stop.\nNext: step 2, Go on live, about 20 minutes (etcd/watch.ts:12).',
+    );
     expect(text).not.toContain('✗');
   });
 
@@ -77,6 +83,7 @@ describe('formatStepReport', () => {
       output: long('printed').join('\n'),
     });
     const text = formatStepReport(createFakeRecord({ tests: [test] }), {
+      exercise,
       steps,
       rows,
       summary: 'Week 1: 0 of 2 exercises\nDue on Friday',
@@ -96,7 +103,7 @@ describe('formatStepReport', () => {
   it('explains what prevented the tests from running', () => {
     const problem = { kind: 'timed-out', message: 'an endless loop', at: null } as const;
     const tests = [createFakeTest('Replay', 'a', { status: 'not-run' })];
-    const text = formatStepReport(createFakeRecord({ tests, problem }), { steps });
+    const text = formatStepReport(createFakeRecord({ tests, problem }), { exercise, steps });
     expect(text).toContain(
       'Your file timed out while loading, so no tests ran.\n  an endless loop',
     );

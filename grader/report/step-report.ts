@@ -5,6 +5,7 @@ import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { findBlockingTests } from '../verdict/rules/group-points.ts';
 import {
   type EvaluatedStep,
+  type ExerciseEffort,
   evaluateSteps,
   findFailures,
   getCurrentStep,
@@ -14,7 +15,7 @@ import { getAwaitedStep } from '../verdict/rules/test-state.ts';
 import { type Paint, plainPaint } from './paint.ts';
 import { describeSkippedTests } from './pending-tests.ts';
 import { fitRows } from './rows.ts';
-import { translateStepTitle } from './step-title.ts';
+import { formatOpenStep, translateStepTitle } from './step-title.ts';
 import {
   formatOtherOutput,
   formatProblem,
@@ -26,6 +27,8 @@ import { wording } from './wording.ts';
 
 export interface StepReportOptions extends TextOptions {
   readonly steps: readonly Step[];
+  /** Gives the next step its minutes. */
+  readonly exercise: ExerciseEffort;
   /** The titles of the steps that have passed before. */
   readonly passedBefore?: readonly string[];
   /** Closing lines, such as an assignment's status. They go above a folded failure. */
@@ -45,7 +48,7 @@ const symbols = { works: '✓', broken: '✗', now: '▸', later: '·' } as cons
  */
 export function formatStepReport(
   record: ResultRecord,
-  { steps, passedBefore, summary = '', ...options }: StepReportOptions,
+  { steps, exercise, passedBefore, summary = '', ...options }: StepReportOptions,
 ): string {
   const { paint = plainPaint, unfold = false } = options;
   const evaluated = evaluateSteps(steps, record.tests, passedBefore);
@@ -77,7 +80,7 @@ export function formatStepReport(
           ...advice,
           failures.length > 0
             ? wording.briefAndHint(record.exercise)
-            : fitRows(formatNextAction(record, current)),
+            : fitRows(formatNextAction(record, current, exercise)),
           formatTypeErrors(record, options),
           fitRows(summary),
         ];
@@ -198,14 +201,19 @@ function formatHeadline(
   return hasFailures ? paint('strong', wording.stepFails(current, steps.length)) : previousPassed;
 }
 
-function formatNextAction(record: ResultRecord, current: EvaluatedStep | undefined): string {
+function formatNextAction(
+  record: ResultRecord,
+  current: EvaluatedStep | undefined,
+  exercise: ExerciseEffort,
+): string {
   if (!current) return wording.afterPass(record.exercise);
   const waiting = record.tests.find(
     (test) => current.groups.includes(test.group) && getAwaitedStep(test) !== null,
   );
   const at = waiting?.at ? ` (${waiting.at.file}:${waiting.at.line})` : '';
   return joinLines([
-    wording.nextStep(current, at),
+    current.number > 1 && !record.problem ? wording.goodPlaceToStop() : '',
+    wording.nextStep(formatOpenStep(current, exercise), at),
     record.unstartedStep ? t('To see what its tests expect, use --unfold.') : '',
     wording.briefAndHint(record.exercise),
   ]);

@@ -1,4 +1,5 @@
-import { t } from '../../text/messages.ts';
+import { plural, t } from '../../text/messages.ts';
+import { type ExerciseEffort, estimateMinutes, type Step } from '../verdict/rules/steps.ts';
 
 /**
  * Translates the title of a step or test group for display. The English title remains its id.
@@ -24,4 +25,14 @@ export function translateAwaitedStep(step: string): string {
 export function parseStepNumber(afterTitle: string): number | undefined {
   const digits = /^\s*\p{Ps}[^\d`\p{Pe}]*(\d+)/u.exec(afterTitle)?.[1];
   return digits === undefined ? undefined : Number(digits);
+}
+
+/** Names a step that's still to do, as in `step 4, Expectations, about 14 minutes`. */
+export function formatOpenStep({ number, title, groups }: Step, exercise: ExerciseEffort): string {
+  return plural(
+    'step {number}, {title}, about {count} minute',
+    'step {number}, {title}, about {count} minutes',
+    estimateMinutes(exercise, groups),
+    { number, title: translateStepTitle(title) },
+  );
 }

@@ -109,12 +109,9 @@ export const wording = {
   stepUsesThis: ({ number }: Step) =>
     t('Step {number} uses this code and fails too, so fix this first.', { number }),
   allStepsPass: (total: number) => t('✓ All {total} steps pass. Exercise complete.', { total }),
-  nextStep: ({ number, title }: Step, location: string) =>
-    t('Next: step {number}, {title}{location}.', {
-      number,
-      title: translateStepTitle(title),
-      location,
-    }),
+  nextStep: (step: string, location: string = '') =>
+    t('Next: {step}{location}.', { step, location }),
+  goodPlaceToStop: () => t('This is a good place to stop.'),
   moreFailures: (count: number) =>
     plural(
       '{count} more test failed. Use --unfold to see it.',

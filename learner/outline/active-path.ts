@@ -6,7 +6,7 @@ import { msg, t } from '../../text/messages.ts';
 import { exerciseProgress, hasPassed } from '../progress/exercise-progress.ts';
 import type { Progress } from '../progress/progress-state.ts';
 import { getCheckpointMinutes, isCheckpointPending } from './checkpoints.ts';
-import { isPastCorePath } from './milestones.ts';
+import { isMilestoneReached, isPastCorePath } from './milestones.ts';
 import { getMilestoneOf, listSteps, nextStep, type StepFilter } from './next-step.ts';
 import {
   getCorePath,
@@ -46,16 +46,13 @@ export function followsLaterMilestones(outline: Outline, progress: Progress): bo
   );
 }
 
-/** Returns the milestone that the learner is building, if any. It looks past a core checkpoint. */
+/** Returns the milestone that the learner is in, if any. Its checkpoint still counts. */
 export function nextMilestone(
   outline: Outline,
   progress: Progress,
   canOffer?: StepFilter,
 ): Milestone | undefined {
-  const step = listSteps(outline, progress, canOffer).find(
-    ({ kind, heart }) => kind !== 'checkpoint' || !heart,
-  );
-  return getMilestoneOf(outline, step);
+  return getMilestoneOf(outline, listSteps(outline, progress, canOffer)[0]);
 }
 
 /**
@@ -109,7 +106,7 @@ export function formatPathProgress(outline: Outline, progress: Progress): string
       ? t('{path}: {built} of {parts} built, about {time} left.', values)
       : t('{path}: {built} of {parts} built.', values);
   const milestone = nextMilestone(outline, progress);
-  if (!milestone) return total;
+  if (!milestone || isMilestoneReached(milestone, progress)) return total;
   const time = formatMinutes(milestoneMinutesLeft(milestone, progress));
   const next = t('Next milestone: {title}, about {time} to go.', { title: milestone.title, time });
   return `${total}\n${next}`;

@@ -45,7 +45,7 @@ export function buildOutline(
       number: index + 1,
       heart: index < core.length,
     }));
-  return { ...course, milestones };
+  return { ...course, milestones, isOnLinux: process.platform === 'linux' };
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Exercise } from '../../exercises/catalog.ts';
 import { coursePath } from '../../exercises/course-path.ts';
 import { isBuiltIn } from '../../exercises/custom-content.ts';
 import { courseRoot } from '../../grader/index.ts';
-import { chooseMilestone, markSkipped } from '../progress/decisions.ts';
+import { chooseMilestone, finishFinale, markSkipped } from '../progress/decisions.ts';
 import { recordGrading } from '../progress/exercise-progress.ts';
 import {
   markEndSeen,
@@ -24,6 +24,7 @@ import {
   getEpilogue,
   getFullPath,
   getProjectLessons,
+  getRealApiserverLessons,
   type ItemRef,
   isExercise,
   itemsOf,
@@ -36,6 +37,7 @@ const { outline, catalog } = await readCourseOutline(courseRoot);
 const later = listLaterMilestones(outline);
 const operator = later.find(({ title }) => title === 'Write an operator')!;
 const core = getCorePath(outline);
+const [real] = getRealApiserverLessons(outline);
 
 let now = 0;
 const grade = (progress: Progress, exercise: string, points: number) =>
@@ -56,10 +58,11 @@ it('has every lesson and exercise in exactly one place', () => {
   );
   const lessons = getFullPath(outline).filter(({ kind }) => kind === 'lesson');
   expect(lessons.map(({ id }) => id)).toEqual([
-    ...definitions.flatMap((each) => each.lessons),
+    ...coursePath.core.flatMap((each) => each.lessons),
+    'addons/the-real-one',
+    ...coursePath.later.flatMap((each) => each.lessons),
     'controllers/client-libraries',
     'kubelet/follow-a-pod',
-    'addons/the-real-one',
   ]);
   expect(getFullPath(outline)).toHaveLength(itemsOf(outline).length - 1);
 });
@@ -144,7 +147,7 @@ it('continues nearby for someone who has gone through the components in order, a
   }
 });
 
-it('ends with the project, the finale and the epilogue', () => {
+it('keeps the order of 0.13.0 for someone who finished the core path then', () => {
   const progress = later
     .toReversed()
     .flatMap(({ items }) => items)
@@ -155,7 +158,38 @@ it('ends with the project, the finale and the epilogue', () => {
     projectStep,
     { kind: 'finale', id: 'course', heart: false, ending: 'course' },
     ...getEpilogue(outline),
+    real,
   ]);
+});
+
+describe("the real apiserver's lesson", () => {
+  const onLinux = { ...outline, isOnLinux: true };
+  const elsewhere = { ...outline, isOnLinux: false };
+  const afterFinale = finishFinale(pastCore, 'short-way', ++now);
+  const choice = toStep('milestone', later[0]!);
+
+  it("follows the core path's finale, and can be skipped", () => {
+    expect(nextStep(onLinux, afterFinale)).toBe(real);
+    expect(moveOn(onLinux, afterFinale, real).to).toEqual(choice);
+  });
+
+  it('is passed over without Linux', () => {
+    expect(listSteps(elsewhere, afterFinale)).not.toContain(real);
+  });
+
+  it("doesn't move the next step of someone who saw the finale in 0.13.0", () => {
+    expect(nextStep(onLinux, pastCore)).toEqual(choice);
+  });
+
+  it('waits for the end once a milestone is chosen, where the finale still comes last', () => {
+    const chosen = chooseMilestone(afterFinale, operator.id, 0);
+    const built = later.flatMap(({ items }) => items).reduce(finish, chosen);
+    expect(
+      listSteps(onLinux, built)
+        .slice(-4)
+        .map(({ id }) => id),
+    ).toEqual(['concierge', 'kubelet/follow-a-pod', 'addons/the-real-one', 'course']);
+  });
 });
 
 describe('the final project', () => {
@@ -176,7 +210,7 @@ describe('the final project', () => {
 
   it('is offered after a finale that was already seen, which does not come back', () => {
     const seen = markEndSeen(built, 'course');
-    expect(listSteps(outline, seen)).toEqual([lesson, projectStep, ...getEpilogue(outline)]);
+    expect(listSteps(outline, seen)).toEqual([lesson, projectStep, ...getEpilogue(outline), real]);
   });
 
   it('does not move Next when it is reached early, and is not offered again, nor is its lesson', () => {

@@ -1,7 +1,13 @@
 import { expect, it } from 'vitest';
 import { courseRoot } from '../../grader/index.ts';
+import { markSkipped } from '../progress/decisions.ts';
 import { clearStatus, recordGrading } from '../progress/exercise-progress.ts';
-import { markEndSeen, markLessonRead, noProgress } from '../progress/progress-state.ts';
+import {
+  markEndSeen,
+  markLessonRead,
+  noProgress,
+  type Progress,
+} from '../progress/progress-state.ts';
 import {
   formatPathProgress,
   milestoneMinutesLeft,
@@ -36,9 +42,14 @@ it.each(milestones)('fits milestone $number and its checkpoint into two hours', 
   expect(milestoneMinutesLeft(milestone, noProgress)).toBeLessThanOrEqual(120);
 });
 
-it('moves on once the exercises have passed, even if a lesson was skipped', () => {
+const skipCheckpoint = (progress: Progress, id: string): Progress =>
+  markSkipped(progress, [`checkpoint ${id}`], 0);
+
+it('moves on after the checkpoint, even if a lesson was skipped', () => {
   expect(nextMilestone(outline, pass('start/warm-up'))?.number).toBe(1);
-  expect(nextMilestone(outline, pass('start/warm-up', fit))?.number).toBe(2);
+  const built = pass('start/warm-up', fit);
+  expect(nextMilestone(outline, built)?.number).toBe(1);
+  expect(nextMilestone(outline, skipCheckpoint(built, fit))?.number).toBe(2);
 });
 
 it('stays put while the learner looks ahead', () => {
@@ -48,7 +59,8 @@ it('stays put while the learner looks ahead', () => {
 
 it('has no next milestone at the end of the core path', () => {
   const exercises = getCorePath(outline).filter(({ kind }) => kind === 'exercise');
-  expect(nextMilestone(outline, pass(...exercises.map(({ id }) => id)))).toBeUndefined();
+  const ids = exercises.map(({ id }) => id);
+  expect(nextMilestone(outline, skipCheckpoint(pass(...ids), ids.at(-1)!))).toBeUndefined();
 });
 
 it('announces a milestone at its last exercise, and only when it is reached', () => {
@@ -64,7 +76,7 @@ it('announces a milestone when the exercise that was skipped passes', () => {
 });
 
 it('keeps a milestone when its file is reset, but no longer counts the file as built', () => {
-  const progress = clearStatus(pass('start/warm-up', fit), fit);
+  const progress = clearStatus(skipCheckpoint(pass('start/warm-up', fit), fit), fit);
   expect(nextMilestone(outline, progress)?.number).toBe(2);
   expect(formatPathProgress(outline, progress)).toContain('Core path: 0 of 8 built');
 });

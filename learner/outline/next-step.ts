@@ -5,6 +5,7 @@ import { warmUpId } from '../../content/index.ts';
 import type { Exercise } from '../../exercises/index.ts';
 import {
   getChosenAt,
+  getCoreFinaleAt,
   getLastSkip,
   getSkipKey,
   isSkipped,
@@ -20,6 +21,7 @@ import {
   getCorePath,
   getEpilogue,
   getFullPath,
+  getRealApiserverLessons,
   isExercise,
   isSameItem,
   listCoreMilestones,
@@ -88,14 +90,35 @@ function listCourseSteps(
     ...openCore,
     ...unpassed.filter((item) => core.includes(item) && !isSkipped(progress, item, 'again')),
     ...finales.filter(({ heart }) => heart),
+    ...listAfterCorePath(outline, progress),
     ...(recommended ? [toStep('milestone', getMilestoneOf(outline, recommended)!)] : []),
     ...openLater,
     // The course's finale waits for the project, so that its summary can show it.
     ...listOpen(listProjectSteps(outline), progress),
-    ...finales.filter(({ heart }) => !heart),
-    ...listOpen(getEpilogue(outline), progress),
+    ...listEnding(
+      outline,
+      progress,
+      finales.filter(({ heart }) => !heart),
+    ),
     ...sortBySkip(unpassed, progress),
   ];
+}
+
+/** Offers the real apiserver's lesson from the core path's finale until a milestone is chosen. */
+function listAfterCorePath(outline: Outline, progress: Progress): PathStep[] {
+  const isDue = outline.isOnLinux && getCoreFinaleAt(progress) > getChosenAt(progress);
+  return isDue ? listOpen(getRealApiserverLessons(outline), progress) : [];
+}
+
+/**
+ * The course ends on its finale. Someone who finished the core path in 0.13.0 or earlier keeps that
+ * release's order, so that an upgrade doesn't move their next step.
+ */
+function listEnding(outline: Outline, progress: Progress, finale: readonly Finale[]): PathStep[] {
+  const epilogue = listOpen(getEpilogue(outline), progress);
+  const real = listOpen(getRealApiserverLessons(outline), progress);
+  if (getCoreFinaleAt(progress) < 0) return [...finale, ...epilogue, ...real];
+  return [...epilogue, ...(outline.isOnLinux ? real : []), ...finale];
 }
 
 /** Nothing follows an assignment, because only the teacher knows what comes next. */
@@ -206,6 +229,17 @@ export function moveOn(
   const skips = [key, getSkipKey(markSkipped(progress, [key], 0), from)];
   const steps = listSteps(outline, markSkipped(progress, skips, 0), canOffer);
   return { to: steps.find((step) => !isSameItem(from, step)), skips };
+}
+
+/** Returns the step that leaving this screen would skip. A front end asks the learner first. */
+export function findStepToSkip(
+  outline: Outline,
+  progress: Progress,
+  from: StepRef,
+  canOffer?: StepFilter,
+): PathStep | undefined {
+  const [next] = listSteps(outline, progress, canOffer);
+  return isSameItem(from, next) ? next : undefined;
 }
 
 /**

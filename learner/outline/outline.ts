@@ -5,11 +5,12 @@ import {
   type Exercise,
   finalProject,
   primerId,
+  realApiserverLessonId,
   type SimulationOwner,
   storyId,
 } from '../../exercises/index.ts';
 import { sum } from '../../platform/index.ts';
-import type { StepRef } from '../progress/decisions.ts';
+import { isSkipped, type StepRef } from '../progress/decisions.ts';
 import { exerciseProgress, isPassing } from '../progress/exercise-progress.ts';
 import { isRead, lessonProgress, type Progress } from '../progress/progress-state.ts';
 
@@ -19,6 +20,8 @@ export interface Outline {
   readonly components: readonly OutlineComponent[];
   /** The path through the course: the core path's milestones, and then the later ones. */
   readonly milestones: readonly Milestone[];
+  /** Whether this computer can run the real kube-apiserver. If not, Next passes over its lesson. */
+  readonly isOnLinux?: boolean;
   /** The teacher's assignment. Absent if the workspace has no assignment.json. */
   readonly assignment?: ResolvedAssignment | undefined;
   /** The other assignments that are past due but still open, by file name. */
@@ -105,6 +108,7 @@ export function getFullPath(outline: Outline): OutlineItem[] {
   const later = listLaterMilestones(outline).flatMap(({ items }) => items);
   return [
     ...getCorePath(outline),
+    ...getRealApiserverLessons(outline),
     ...later,
     ...getProjectLessons(outline),
     ...getEpilogue(outline),
@@ -127,6 +131,13 @@ export function getCorePath(outline: Outline): readonly OutlineItem[] {
   return path;
 }
 
+/** Returns what follows the core path's finale. */
+export function getRealApiserverLessons(outline: Outline): OutlineItem[] {
+  return itemsOf(outline).filter((item) =>
+    isSameItem(item, { kind: 'lesson', id: realApiserverLessonId }),
+  );
+}
+
 /** Returns what to read before the final project. */
 export function getProjectLessons(outline: Outline): OutlineItem[] {
   return itemsOf(outline).filter(({ kind, id }) => kind === 'lesson' && id === finalProject.lesson);
@@ -137,7 +148,9 @@ export function getEpilogue(outline: Outline): OutlineItem[] {
   const placed = new Set(outline.milestones.flatMap(({ items }) => items));
   return itemsOf(outline).filter(
     (item) =>
-      !item.heart && !placed.has(item) && ![primerId, finalProject.lesson].includes(item.id),
+      !item.heart &&
+      !placed.has(item) &&
+      ![primerId, realApiserverLessonId, finalProject.lesson].includes(item.id),
   );
 }
 
@@ -216,6 +229,12 @@ export function findUnknownSimulations(
 /** Returns whether a lesson has been read, or an exercise passes with the files as they are now. */
 export function isDone(item: OutlineItem, progress: Progress): boolean {
   return item.kind === 'lesson' ? isRead(progress, item.id) : isPassing(progress, item.id);
+}
+
+/** Returns whether the learner has skipped an item, and hasn't finished it since. */
+export function isLeftSkipped(item: OutlineItem, progress: Progress): boolean {
+  const hasFinished = getDoneAt(item, progress) !== undefined;
+  return !hasFinished && isSkipped(progress, item);
 }
 
 export function isExercise(item: OutlineItem): item is ExerciseItem {

@@ -1,5 +1,7 @@
 import { finalProject } from '../../exercises/index.ts';
+import { formatOpenStep, getExerciseSteps } from '../../grader/index.ts';
 import { msg, t } from '../../text/messages.ts';
+import { findOpenStep, listPassingSteps } from '../progress/exercise-progress.ts';
 import type { Progress } from '../progress/progress-state.ts';
 import { formatCheckpointTitle } from './checkpoints.ts';
 import { isMilestoneReached } from './milestones.ts';
@@ -70,6 +72,22 @@ export function formatStepTitle(step: PathStep): string {
   if (step.kind === 'milestone') return t('Choose a milestone');
   if (step.kind === 'goal') return t('Final project');
   return step.heart ? t('The end of the core path') : t('The end of the course');
+}
+
+/** Names the step to do next in an exercise. It's undefined until one passes, and once all do. */
+export function describeOpenStep(item: PathStep, progress: Progress): string | undefined {
+  if (item.kind !== 'exercise') return undefined;
+  const steps = getExerciseSteps(item.exercise);
+  const open = findOpenStep(progress, item.id, steps);
+  const isStarted = listPassingSteps(progress, item.id, steps).length > 0;
+  return open && isStarted ? formatOpenStep(open, item.exercise) : undefined;
+}
+
+/** Returns a step's title. An exercise that's partly done also says where it continues. */
+export function formatPosition(item: PathStep, progress: Progress): string {
+  const title = formatStepTitle(item);
+  const step = describeOpenStep(item, progress);
+  return step ? t('{title} ({step})', { title, step }) : title;
 }
 
 /** Returns the command that takes a step without the UI. */

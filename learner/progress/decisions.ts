@@ -1,6 +1,6 @@
 // The two decisions that steer "Next": which steps the learner has skipped, and which milestone they
 // have chosen. A skip is never deleted, so two computers' skips add up.
-import { getOwn, type Progress } from './progress-state.ts';
+import { getOwn, markEndSeen, type Progress } from './progress-state.ts';
 
 /** Identifies a step. A lesson, its exercise and a checkpoint can share an id. */
 export interface StepRef {
@@ -37,6 +37,19 @@ export function markSkipped(progress: Progress, keys: readonly string[], now: nu
   const time = afterLastDecision(progress, now);
   const skips = Object.fromEntries(keys.map((key) => [key, time]));
   return { ...progress, skipped: { ...progress.skipped, ...skips } };
+}
+
+const coreFinale: StepRef = { kind: 'finale', id: 'core-path' };
+
+/** Records that a finale was shown. For the core path's, it also records when Next moved past it. */
+export function finishFinale(progress: Progress, ending: string, now: number): Progress {
+  const keys = ending === 'course' ? [] : [toKey(coreFinale, 'first')];
+  return markSkipped(markEndSeen(progress, ending), keys, now);
+}
+
+/** Returns when the core path's finale was shown, or -1. Up to 0.13.0, that time wasn't saved. */
+export function getCoreFinaleAt(progress: Progress): number {
+  return getLastSkip(progress, coreFinale);
 }
 
 /** Saves the id of the milestone that "Next" follows. Without one, it follows the core path. */

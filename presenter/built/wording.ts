@@ -1,5 +1,5 @@
 import { sum } from '../../platform/index.ts';
-import { joinItems, joinSentences, plural, t } from '../../text/messages.ts';
+import { joinSentences, joinWithAnd, plural, t } from '../../text/messages.ts';
 import type { BuiltSummary, FileStats } from './built.ts';
 
 /**
@@ -58,11 +58,7 @@ function describeProvided({ passed, remaining }: BuiltSummary, parts: readonly s
   const referenceCount = remaining.filter((id) => parts.includes(id)).length;
   return joinSentences([
     unused.length > 0
-      ? t("The cluster doesn't run {files}, so this covers {own} of its {total} components.", {
-          files: joinItems(unused),
-          own: passed.length - unused.length,
-          total: parts.length,
-        })
+      ? t("The live cluster doesn't run {files}.", { files: joinWithAnd(unused) })
       : '',
     referenceCount > 0
       ? plural(

@@ -2,7 +2,7 @@ import {
   answerCheckpoint,
   answerQuestion,
   chooseMilestone,
-  markEndSeen,
+  finishFinale,
   markGoalReached,
   markLessonRead,
   markReviewShown,
@@ -38,7 +38,7 @@ export function createProgressPort(context: LearnerContext): ProgressPort {
     saveMilestone: (id) => update((before) => chooseMilestone(before, id, Date.now())),
     saveSkips: (keys) => update((before) => markSkipped(before, keys, Date.now())),
     saveShowsAll: (all) => update((before) => setShowsAll(before, all)),
-    saveEndingSeen: (ending) => update((before) => markEndSeen(before, ending)),
+    saveEndingSeen: (ending) => update((before) => finishFinale(before, ending, Date.now())),
     saveLessonPosition: (lesson, position) =>
       update((before) => setPosition(before, lesson, position)),
     saveLessonRead: (lesson) => update((before) => markLessonRead(before, lesson, Date.now())),

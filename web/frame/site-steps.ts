@@ -1,4 +1,5 @@
 // The site follows the same steps as the terminal, except for those that need the installed course.
+
 import {
   countQuestionsLeft,
   formatStepTitle,
@@ -8,7 +9,8 @@ import {
   type PathStep,
   type Progress,
 } from '../../learner/index.ts';
-import { t } from '../../text/messages.ts';
+import { skipWords } from '../../presenter/index.ts';
+import { joinWithAnd, t } from '../../text/messages.ts';
 import { missingFeatures } from '../grading/missing-features.ts';
 
 /** A checkpoint's questions work in a browser, but its task doesn't, and neither does any goal. */
@@ -18,11 +20,33 @@ export function worksInBrowser(step: PathStep, progress: Progress): boolean {
   return step.kind !== 'exercise' || !missingFeatures[step.id];
 }
 
-/** Names the step that the site passes over to get to `next`, or returns an empty string. */
+/** Names the steps that the site passes over to get to `next`, or returns an empty string. */
 export function describePassedOver(outline: Outline, progress: Progress, next?: PathStep): string {
-  const step = listSteps(outline, progress).find(
-    (each) => isSameItem(each, next) || !worksInBrowser(each, progress),
-  );
-  if (!step || worksInBrowser(step, progress)) return '';
-  return t('Finishing “{title}” needs the installed course.', { title: formatStepTitle(step) });
+  const steps = listSteps(outline, progress);
+  const index = steps.findIndex((step) => isSameItem(step, next));
+  const passed = steps
+    .slice(0, index < 0 ? undefined : index)
+    .filter((step) => !worksInBrowser(step, progress));
+  if (passed.length === 0) return '';
+  const checkpoints = passed.filter(({ kind }) => kind === 'checkpoint');
+  const counted = checkpoints.length > 1 ? checkpoints : [];
+  const names = passed
+    .filter((step) => !counted.some((each) => each === step))
+    .map((step) => t('“{title}”', { title: formatStepTitle(step) }));
+  if (counted.length > 0) names.push(t('{count} checkpoints', { count: counted.length }));
+  return t('Finishing {steps} needs the installed course.', { steps: joinWithAnd(names) });
+}
+
+/**
+ * Returns whether a click on Next may go ahead, and asks first if it skips a step. The second half
+ * of a double click never does, because the link has changed under the pointer by then.
+ */
+export function acceptsNextClick({ detail }: MouseEvent, skipped: PathStep | undefined): boolean {
+  if (detail > 1) return false;
+  return !skipped || confirm(`${skipWords.question(skipped)}\n\n${skipWords.consequence()}`);
+}
+
+/** With a modifier key, a click opens the link elsewhere or downloads it. */
+export function hasModifier({ altKey, ctrlKey, metaKey, shiftKey }: MouseEvent): boolean {
+  return altKey || ctrlKey || metaKey || shiftKey;
 }

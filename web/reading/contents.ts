@@ -4,6 +4,7 @@ import {
   getCheckpointMinutes,
   getEpilogue,
   getProjectLessons,
+  getRealApiserverLessons,
   itemsOf,
   listCoreMilestones,
   listLaterMilestones,
@@ -41,6 +42,8 @@ export function contentsMarkup({ outline, words }: Course, link: Link): Markup {
 <p>${t('Start here. It follows one Pod through the cluster in about {time}, and the first milestone fits in an evening.', { time: formatDuration(minutes) })} ${t('Each checkpoint ends with an optional task on a cluster, which needs the installed course.')}</p>
 ${choiceButton('', t('Return to the core path'))}
 <ol class="short-way">${listCoreMilestones(outline).map(render)}</ol>
+<h3>${t('After the core path')}</h3>
+<div class="short-way">${getRealApiserverLessons(outline).map((item) => stepLink(item, words, link))}</div>
 <h3 id="milestones">${t('Choose a milestone')}</h3>
 <p>${t('Each of these needs only the core path.')} ${t('Take them in any order. The most useful come first.')}</p>
 <ol class="short-way later-milestones">${listLaterMilestones(outline).map(render)}</ol>
@@ -84,8 +87,17 @@ function stepLink(item: OutlineItem, words: SiteMessages, link: Link): Markup {
 }
 
 function partMarkup({ title, items }: OutlineComponent, words: SiteMessages, link: Link): Markup {
-  const rows = items.map((item) => markup`<li>${itemLink(item, words, link)}</li>`);
+  const rows = items.map(
+    (item) => markup`<li${stepsAttribute(item)}>${itemLink(item, words, link)}</li>`,
+  );
   return markup`<section><h4>${title}</h4><ul class="course-items">${rows}</ul></section>`;
+}
+
+/** Lets the page name the step at which an exercise continues. */
+function stepsAttribute(item: OutlineItem): Markup | false {
+  if (item.kind !== 'exercise') return false;
+  const { minutes, points, steps } = item.exercise;
+  return markup` data-steps="${JSON.stringify({ minutes, points, steps })}"`;
 }
 
 /** Renders a link for a row of a `.course-items` list. */

@@ -1,15 +1,16 @@
 /// <reference lib="dom" />
 
 import type { Milestone, Progress } from '../../learner/index.ts';
-import { getCheckpointStatus, isDone } from '../../learner/index.ts';
-import { challengeWords, hasWon } from '../../presenter/index.ts';
+import { getCheckpointStatus, isDone, isLeftSkipped } from '../../learner/index.ts';
+import { challengeWords, hasWon, skipWords } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
 import { readItem } from './page-outline.ts';
 
-/** Adds a check mark to every link to a completed item, and labels skipped checkpoints. */
+/** Adds a check mark to every link to a completed item, and labels the skipped ones. */
 export function markCompletedItems(progress: Progress): void {
   for (const link of document.querySelectorAll<HTMLElement>('a[data-kind]')) {
     const item = readItem(link);
+    markSkip(link, isLeftSkipped(item, progress));
     if (isDone(item, progress))
       addMark(link, item.kind === 'lesson' ? t('progress::read') : t('passed'));
   }
@@ -26,6 +27,14 @@ export function markCompletedItems(progress: Progress): void {
 /** Returns the milestone of a link to a checkpoint. */
 function readMilestone({ dataset }: HTMLElement): Pick<Milestone, 'id' | 'goal'> {
   return { id: dataset.checkpoint!, goal: dataset.goal! };
+}
+
+function markSkip(link: HTMLElement, isSkipped: boolean): void {
+  const mark = link.querySelector('.skip-mark');
+  if (!isSkipped) mark?.remove();
+  if (!isSkipped || mark) return;
+  const label = { className: 'skip-mark muted', textContent: ` (${skipWords.mark()})` };
+  link.querySelector('.item-title')!.append(Object.assign(document.createElement('span'), label));
 }
 
 function addMark(link: HTMLElement, ariaLabel: string): void {

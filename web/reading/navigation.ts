@@ -2,7 +2,11 @@ import {
   getEpilogue,
   getFullPath,
   getProjectLessons,
+  getRealApiserverLessons,
   itemsOf,
+  listCoreMilestones,
+  listLaterMilestones,
+  type Milestone,
   minutesOf,
   type Outline,
   type OutlineComponent,
@@ -10,7 +14,7 @@ import {
 } from '../../learner/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
 import { msg, t } from '../../text/messages.ts';
-import { contentsAddress, glossaryAddress } from '../frame/addresses.ts';
+import { glossaryAddress, summaryAddress } from '../frame/addresses.ts';
 import { formatDuration } from '../frame/format-text.ts';
 import type { Link } from '../frame/layout.ts';
 import type { SiteMessages } from '../frame/site-messages.ts';
@@ -55,11 +59,14 @@ type Group = Pick<OutlineComponent, 'title' | 'items'>;
 
 /** Groups every item in the order of the path. The primer isn't on it, so it comes last. */
 function groupByMilestone(outline: Outline): Group[] {
+  const toGroup = ({ number, title, items }: Milestone) => ({
+    title: `${number}. ${title}`,
+    items,
+  });
   const groups = [
-    ...outline.milestones.map(({ number, title, items }) => ({
-      title: `${number}. ${title}`,
-      items,
-    })),
+    ...listCoreMilestones(outline).map(toGroup),
+    { title: t('After the core path'), items: getRealApiserverLessons(outline) },
+    ...listLaterMilestones(outline).map(toGroup),
     { title: t('Final project'), items: getProjectLessons(outline) },
     { title: t('Epilogue'), items: getEpilogue(outline) },
   ];
@@ -110,14 +117,14 @@ ${card(nextLesson, 'later', msg('Keep reading'))}
 </nav>`;
 }
 
-/** Renders the Next link that stays in view. After the last item, it leads to the contents. */
+/** Renders the Next link that stays in view. After the last item, it leads to the summary. */
 function nextBarMarkup(next: OutlineItem | undefined, words: SiteMessages, link: Link): Markup {
   const caption = next ? formatNextCaption(next) : t('This is the last lesson');
   const title = next
     ? itemTitle(next, words)
-    : markup`<span class="item-title">${t('Contents')}</span>`;
+    : markup`<span class="item-title">${t('What you’ve built')}</span>`;
   const label = t('Next');
-  return markup`<nav class="next-bar" aria-label="${label}"><a class="next" href="${link(next ? itemAddress(next) : contentsAddress)}"><small>${caption}</small> ${title} <span class="button">${label}</span></a></nav>`;
+  return markup`<nav class="next-bar" aria-label="${label}"><a class="next" href="${link(next ? itemAddress(next) : summaryAddress)}"><small>${caption}</small> ${title} <span class="button">${label}</span></a></nav>`;
 }
 
 function formatNextCaption(item: OutlineItem): string {

@@ -43,7 +43,8 @@ export function readPageOutline(): { outline: Outline; links: HTMLAnchorElement[
 export function readItem(link: HTMLElement): OutlineItem {
   const { kind, id, heart } = link.dataset;
   const title = link.querySelector('.item-title')!.firstChild!.textContent;
-  const details = kind === 'lesson' ? { lesson: { title } } : { exercise: { title } };
+  const steps: object = JSON.parse(link.parentElement?.dataset.steps ?? '{}');
+  const details = kind === 'lesson' ? { lesson: { title } } : { exercise: { title, ...steps } };
   return { kind, id, heart: heart !== undefined, ...details } as OutlineItem;
 }
 

@@ -1,8 +1,8 @@
 /// <reference lib="dom" />
 
 import {
+  formatPosition,
   formatReachedLabel,
-  formatStepTitle,
   getChosenAt,
   getMilestoneOf,
   isDone,
@@ -36,7 +36,7 @@ export function showProgress(onResume: (note: string, address: string) => void):
     showMilestones(outline, progress);
     offerChoices(outline, progress, next);
     if (isNewLearner(progress)) return;
-    const title = next ? formatStepTitle(next) : t('What you’ve built');
+    const title = next ? formatPosition(next, progress) : t('What you’ve built');
     const note = [title, describePassedOver(outline, progress, next)].filter(Boolean).join(' · ');
     onResume(note, next ? stepAddress(next) : summaryAddress);
   }, outline);

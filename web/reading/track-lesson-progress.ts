@@ -1,9 +1,9 @@
 /// <reference lib="dom" />
 
-import { isRead, lessonProgress, moveOn, noProgress } from '../../learner/index.ts';
+import { findStepToSkip, isRead, lessonProgress, moveOn, noProgress } from '../../learner/index.ts';
 import { resumeQuiz } from '../../presenter/index.ts';
 import { t } from '../../text/messages.ts';
-import { worksInBrowser } from '../frame/site-steps.ts';
+import { acceptsNextClick, hasModifier, worksInBrowser } from '../frame/site-steps.ts';
 import { watchProgress } from '../storage/page-progress.ts';
 import { applyReadingEvents, type LessonEvent, queueEvent } from '../storage/reading-events.ts';
 import { markCompletedItems } from './mark-completed-items.ts';
@@ -25,8 +25,12 @@ export function trackLessonProgress(lesson: string): void {
   watchProgress((stored) => show(applyReadingEvents(stored, unsaved)), outline);
   watchEnd(() => isRead(progress, lesson) || record());
   // This listener comes after the one that may mark the lesson as read, which leaves nothing to skip.
-  document.querySelector('.next-bar a')!.addEventListener('click', () => {
-    const { skips } = moveOn(outline, progress, { kind: 'lesson', id: lesson }, worksInBrowser);
+  document.querySelector<HTMLElement>('.next-bar a')!.addEventListener('click', (event) => {
+    if (hasModifier(event)) return;
+    const from = { kind: 'lesson', id: lesson };
+    if (!acceptsNextClick(event, findStepToSkip(outline, progress, from, worksInBrowser)))
+      return event.preventDefault();
+    const { skips } = moveOn(outline, progress, from, worksInBrowser);
     if (skips.length > 0) queueEvent({ at: Date.now(), skips: [...skips] });
   });
 

@@ -3,7 +3,12 @@ import {
   type Milestone,
   pickRemainingQuestions,
 } from '../../learner/index.ts';
-import { checkpointWords, initialQuiz, submitFinalAnswer } from '../../presenter/index.ts';
+import {
+  checkpointWords,
+  initialQuiz,
+  listTakeaways,
+  submitFinalAnswer,
+} from '../../presenter/index.ts';
 import { Markup, markup } from '../../text/index.ts';
 import { joinWithAnd, t } from '../../text/messages.ts';
 import { installAddress, sceneAddress, simulationAddress } from '../frame/addresses.ts';
@@ -11,9 +16,10 @@ import { fetchJsonAsset } from '../grading/fetch-json-asset.ts';
 import { Quiz } from '../reading/quiz.ts';
 import type { CheckpointTexts } from './checkpoint-text.ts';
 import { inlineCodeMarkup } from './code-markup.ts';
+import { takeawaysMarkup } from './takeaways-markup.ts';
 import type { Workbench } from './workbench.ts';
 
-/** Shows a milestone's checkpoint: its questions, and how to play its goal on a computer. */
+/** Shows a milestone's checkpoint: its questions, how to play its goal, and the takeaways. */
 export async function mountCheckpoint(
   host: HTMLElement,
   id: string,
@@ -40,7 +46,9 @@ ${picked.map(({ html }) => new Markup(html))}
 <p>${inlineCodeMarkup(checkpointWords.goal(titles.goal, milestone))} ${needs ? t('It also needs {tools}.', { tools: joinWithAnd(needs) }) : null}</p>
 <p>${inlineCodeMarkup(t('Goals need a cluster on your computer, so download your work, install the course and run `{command}`.', { command }))} ${t('That finishes the checkpoint. You can also choose Next now, and do the task later.')}</p>
 <p class="actions"><button type="button" data-download>${t('Download your work')}</button> <a class="button" href="${installAddress}">${t('Install the course')}</a></p>
-${sceneOffer(milestone)}`.text;
+${sceneOffer(milestone)}
+<h2>${t('Takeaways')}</h2>
+${takeawaysMarkup(listTakeaways(milestone))}`.text;
 
   let state = initialQuiz;
   const quiz = new Quiz((index, choice) => {

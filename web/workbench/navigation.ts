@@ -3,7 +3,7 @@ import { isBackFromBreak } from '../../presenter/index.ts';
 import { closestId, markup } from '../../text/index.ts';
 import { msg, t } from '../../text/messages.ts';
 import { element } from '../frame/element.ts';
-import { describePassedOver } from '../frame/site-steps.ts';
+import { acceptsNextClick, describePassedOver, hasModifier } from '../frame/site-steps.ts';
 import { pageUrl } from '../frame/site-url.ts';
 import { saveNow, wasWorkspaceReplaced } from '../storage/index.ts';
 import { showMessage } from './dom.ts';
@@ -51,21 +51,16 @@ export function saveBeforeFollowingLinks(): void {
   });
 }
 
-/** With a modifier key, a click opens the link elsewhere or downloads it. */
-function hasModifier({ altKey, ctrlKey, metaKey, shiftKey }: MouseEvent): boolean {
-  return altKey || ctrlKey || metaKey || shiftKey;
-}
-
 /** Leaving during a write would make the browser ask whether to discard it. */
 async function leave(url: string): Promise<void> {
   await saveNow();
   location.assign(url);
 }
 
-/** Points the Next link at the next step. It stands out once the exercise has passed. */
+/** Points the Next link at the next step. It stands out once there's nothing left to do here. */
 export function updateNextLink(from: Route, workbench: Workbench): void {
   const progress = workbench.progress.read();
-  const { route: next, to, skips } = findNextRoute(from, workbench.outline, progress);
+  const { route: next, to, skips, skipped } = findNextRoute(from, workbench.outline, progress);
   element('passed-over').textContent = describePassedOver(workbench.outline, progress, to);
   const link = element<HTMLAnchorElement>('next');
   link.hidden = !next;
@@ -74,16 +69,17 @@ export function updateNextLink(from: Route, workbench: Workbench): void {
   link.onclick = async (event) => {
     if (hasModifier(event)) return;
     event.preventDefault();
+    if (!acceptsNextClick(event, skipped)) return;
     workbench.progress.saveSkips(skips);
     if (next.redirect) await leave(routeUrl(next));
     else location.assign(routeUrl(next));
   };
   const title = to && next.kind === to.kind ? formatStepTitle(to) : routeTitle(next);
-  const label = t('Next: {title}', { title });
+  const label = skipped ? t('Skip to: {title}', { title }) : t('Next: {title}', { title });
   // WebKit drops a click if the link's text is replaced while the button is down.
   if (link.textContent !== label) link.textContent = label;
   const isExercise = from.kind === 'exercise' || from.kind === 'scene';
-  link.classList.toggle('primary', !isExercise || isPassing(progress, from.id));
+  link.classList.toggle('primary', !skipped && (!isExercise || isPassing(progress, from.id)));
 }
 
 /** Puts a route in the address bar and the tab's title, without opening it. */

@@ -82,6 +82,16 @@ it("doesn't offer a milestone for an exercise that a browser can't grade", () =>
   expect(after('summary', progress)).toMatch(/^(lesson|checkpoint)\//);
 });
 
+it('names every step that Next passes over', () => {
+  const ids = getFullPath(outline)
+    .filter(isExercise)
+    .map(({ id }) => id);
+  const passed = ids.filter((id) => id !== 'apiserver/authentication').reduce(pass, noProgress);
+  expect(describePassedOver(outline, markEndSeen(passed, 'short-way'))).toBe(
+    'Finishing “Authentication” and “Final project” needs the installed course.',
+  );
+});
+
 it('passes over the final project without skipping it, and says so', () => {
   const ids = getFullPath(outline)
     .filter(isExercise)

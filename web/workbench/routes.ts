@@ -2,6 +2,7 @@ import { finaleId } from '../../cluster/index.ts';
 import { listLessonSimulations, storyId } from '../../exercises/index.ts';
 import { courseRoot } from '../../grader/index.ts';
 import {
+  findStepToSkip,
   formatCheckpointTitle,
   isDone,
   isSkipped,
@@ -86,10 +87,11 @@ export function findNextRoute(
   from: Route,
   outline: Outline,
   progress: Progress,
-): Move & { readonly route: Route | undefined } {
+): Move & { readonly route: Route | undefined; readonly skipped: PathStep | undefined } {
   // A scene is part of its exercise's page.
   const step = from.kind === 'scene' ? { ...from, kind: 'exercise' } : from;
-  const move = moveOn(outline, progress, step, worksInBrowser);
+  const skipped = findStepToSkip(outline, progress, step, worksInBrowser);
+  const move = { ...moveOn(outline, progress, step, worksInBrowser), skipped };
   if (move.to && from.kind !== 'finale') return { ...move, route: toRoute(move.to) };
   return { ...move, route: from.kind === 'summary' ? undefined : summary };
 }

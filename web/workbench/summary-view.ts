@@ -1,13 +1,14 @@
 import { firstOutageId, storyId } from '../../exercises/index.ts';
 import { listSimulationParts } from '../../grader/index.ts';
 import { listSteps } from '../../learner/index.ts';
-import { builtWords, summarizeBuilt } from '../../presenter/index.ts';
+import { builtWords, listBuiltTakeaways, summarizeBuilt } from '../../presenter/index.ts';
 import { type Markup, markup } from '../../text/index.ts';
 import { t } from '../../text/messages.ts';
 import { installAddress, lessonAddress } from '../frame/addresses.ts';
 import { worksInBrowser } from '../frame/site-steps.ts';
 import { inlineCodeMarkup } from './code-markup.ts';
 import { onAction } from './dom.ts';
+import { takeawaysMarkup } from './takeaways-markup.ts';
 import type { Workbench } from './workbench.ts';
 
 /** Shows the components that the learner has written. The core path and the course end here. */
@@ -27,7 +28,7 @@ export function mountSummary(
   const stats = workspace.measureBuilt();
   const files = passed.map(
     ({ id, file, does }) =>
-      markup`<li><a href="#${id}">${file}</a> <small>${builtWords.lines(stats[id]!)}${t('clauses::, ')}${builtWords.tests(stats[id]!)}</small><p>${inlineCodeMarkup(t(does ?? ''))}</p></li>`,
+      markup`<li><a href="#${id}">${file}</a><p>${inlineCodeMarkup(t(does ?? ''))}</p></li>`,
   );
   const tasks = built.tasks.map(
     ({ title, summary = '', command }) =>
@@ -43,7 +44,8 @@ ${ending && markup`<a class="button" href="#finale">${t('A Pod’s journey throu
 ${ending && markup`<a class="button" href="${lessonAddress('addons/cascading-failures')}">${t('Lesson: Cascading failures')}</a>`}
 <a class="button" href="#simulation/${storyId}">${t('Simulation: The whole cluster')}</a></p>
 <p class="muted">${t('The download includes this page as Markdown, ready for a README.')} <a href="${installAddress}">${t('Install the course to run your cluster with the real kubectl.')}</a></p>
-<ul class="built">${files}</ul>`.text;
+<ul class="built">${files}</ul>
+${ending && markup`<h3>${t('Takeaways')}</h3>${takeawaysMarkup(listBuiltTakeaways(outline, built))}`}`.text;
   // This runs before the click reaches the document, which starts the download.
   onAction(host, { saveSummary: () => workspace.saveBuilt() }, signal);
 }
@@ -52,5 +54,7 @@ ${ending && markup`<a class="button" href="${lessonAddress('addons/cascading-fai
 function onCallMarkup(): Markup {
   return markup`<section class="on-call"><h3>${t('Next, go on call')}</h3>
 <p>${t('A bookshop is down, and you have to find out why. Outages need kubectl and the installed course, on Linux, macOS or WSL.')} <a href="${installAddress}">${t('Install the course, then run:')}</a></p>
-<pre>npx course cluster goal ${firstOutageId}</pre></section>`;
+<pre>npx course cluster goal ${firstOutageId}</pre>
+<p>${t('Run our own checks, which are modeled on the Kubernetes conformance tests.')}</p>
+<pre>npx course cluster check</pre></section>`;
 }

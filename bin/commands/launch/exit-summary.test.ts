@@ -7,7 +7,7 @@ import { formatExitMessage, getNextTitle, wrapExitMessage } from './exit-summary
 const resumeHint = 'To continue: npx course launch';
 
 it("the exit message is one line with the verdict, what's next and how to resume", () => {
-  expect(formatExitMessage(failedRecord, 'Watch', fixtureOutline)).toBe(
+  expect(formatExitMessage(failedRecord, null, fixtureOutline)).toBe(
     `etcd/mvcc-store: 30 of 100 points so far. ${resumeHint}`,
   );
   expect(formatExitMessage(passedRecord, 'Watch', fixtureOutline)).toBe(
@@ -17,6 +17,11 @@ it("the exit message is one line with the verdict, what's next and how to resume
   expect(formatExitMessage(passedRecord, null, fixtureOutline)).toBe(
     `etcd/mvcc-store: ✓ passed, 100 of 100 points. ${resumeHint}`,
   );
+});
+
+it('names no other step after a failing verdict', () => {
+  const progress = createPassedProgress(corePathIds, corePathIds.at(-1)!);
+  expect(getNextTitle(fixtureOutline, progress, failedRecord)).toBeNull();
 });
 
 it('the ending is next only after the last ★ exercise has passed', () => {

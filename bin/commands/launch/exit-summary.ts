@@ -3,11 +3,12 @@ import { issuesUrl, type ResultRecord } from '../../../grader/index.ts';
 import type { Outline, Progress } from '../../../learner/index.ts';
 import {
   describeEarlierWork,
+  describeOpenStep,
   findEarlierWork,
   formatAssignmentLines,
   formatEarnedPoints,
   formatPathProgress,
-  formatStepTitle,
+  formatPosition,
   isDone,
   isItem,
   isMilestoneReached,
@@ -39,7 +40,7 @@ export function printExitSummary(
     const { outline } = context.course;
     const progress = context.session.progress.read();
     const { workspace } = context.session;
-    const next = getNextTitle(outline, progress);
+    const next = getNextTitle(outline, progress, lastVerdict);
     const progressLines = outline.assignment?.isActive
       ? formatAssignmentLines(outline, progress, (each) => readVerdict(workspace, each))
       : [formatPathProgress(outline, progress)];
@@ -108,7 +109,7 @@ export function formatExitMessage(
 ): string {
   return joinSentences([
     verdict ? describeVerdict(verdict, outline) : '',
-    next && verdict?.status !== 'failed' ? t('Next: {title}.', { title: next }) : '',
+    next ? t('Next: {title}.', { title: next }) : '',
     formatResumeHint(command),
   ]);
 }
@@ -123,12 +124,25 @@ function describeVerdict(verdict: ResultRecord, outline: Outline): string {
     : t('{exercise}: {score} so far.', values);
 }
 
-/** Returns the title of the next step, unless the learner is in the middle of something or can submit. */
-export function getNextTitle(outline: Outline, progress: Progress): string | null {
-  const next = nextStep(outline, progress);
-  if (!next || !isSameItem(next, findInterrupted(outline, progress) ?? next)) return null;
+/**
+ * Names where an exercise that's partly done continues. Otherwise, returns the title of the next
+ * step, unless the learner is in the middle of something or can submit.
+ */
+export function getNextTitle(
+  outline: Outline,
+  progress: Progress,
+  verdict: ResultRecord | null = null,
+): string | null {
   const { screen, id } = progress.place;
   const open = screen !== 'home' && id !== null && findItem(outline, { kind: screen, id });
+  // The message has just named the exercise of a failing verdict.
+  if (verdict?.status === 'failed') {
+    const graded = findItem(outline, { kind: 'exercise', id: verdict.exercise });
+    return (graded && describeOpenStep(graded, progress)) ?? null;
+  }
+  if (open && describeOpenStep(open, progress)) return formatPosition(open, progress);
+  const next = nextStep(outline, progress);
+  if (!next || !isSameItem(next, findInterrupted(outline, progress) ?? next)) return null;
   const isBusy = (open && !isDone(open, progress)) || isReadyToHandIn(outline, progress);
-  return isBusy && isItem(next) ? null : formatStepTitle(next);
+  return isBusy && isItem(next) ? null : formatPosition(next, progress);
 }

@@ -2,9 +2,9 @@ import { setTimeout } from 'node:timers/promises';
 import { finaleId, type SceneEvent } from '../../../cluster/index.ts';
 import {
   exerciseProgress,
+  finishFinale,
   type LearnerSession,
   listSteps,
-  markEndSeen,
   type Outline,
   type Progress,
 } from '../../../learner/index.ts';
@@ -151,5 +151,5 @@ function markFinaleSeen(outline: Outline, progress: Progress): Progress {
       kind === 'finale' ||
       (kind === 'exercise' && exerciseProgress(progress, id).status === 'none'),
   );
-  return step?.kind === 'finale' ? markEndSeen(progress, step.ending) : progress;
+  return step?.kind === 'finale' ? finishFinale(progress, step.ending, Date.now()) : progress;
 }

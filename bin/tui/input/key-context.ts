@@ -21,6 +21,8 @@ export interface StepKeyContext {
   readonly hasPrevious: boolean;
   /** Whether the lesson has been read to the end, or the exercise currently passes. */
   readonly done: boolean;
+  /** Whether it's the learner's next step, so that leaving it unfinished skips it. */
+  readonly isNext: boolean;
 }
 
 /** Context for the key that plays a simulation. */

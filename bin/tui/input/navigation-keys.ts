@@ -7,6 +7,7 @@ import { goToNextStep, navigateToStep } from '../screens/checkpoint/checkpoint-n
 import { initialClusterState } from '../screens/cluster/cluster-state.ts';
 import { initialFindState } from '../screens/find/find-state.ts';
 import { openSimulation } from '../screens/simulation/open-simulation.ts';
+import { askBeforeSkipping } from '../screens/skip/skip-state.ts';
 import type { Navigation, Outcome } from '../session/outcome.ts';
 import { getPreviousItem, type ScreenContext } from '../session/screen-context.ts';
 import { ifFirstStep, ifNoSimulation } from './disabled-reasons.ts';
@@ -74,14 +75,19 @@ export function playKey<State>(
   };
 }
 
-/** Binds `]` to go to the next step, which skips this screen if it's that step. */
+/** Binds `]` to go to the next step, and asks before it skips this screen. */
 export function nextStepKey<State extends ItemRef>(): KeyBinding<State, StepKeyContext> {
   return {
     keys: [']'],
-    description: msg('Open or skip the next step'),
-    footer: ({ done }) => ({ rank: done ? 1 : 8, label: msg('key::next') }),
+    description: msg('Go to the next step, or skip this one (asks first)'),
+    footer: ({ done, isNext }) =>
+      done
+        ? { rank: 1, label: msg('key::next') }
+        : { rank: 8, label: isNext ? msg('key::skip') : msg('key::move on') },
     press: (state, context) =>
-      showMapAfterWarmUp(state, context) ?? goToNextStep(state, context, state),
+      showMapAfterWarmUp(state, context) ??
+      askBeforeSkipping(state, context, state) ??
+      goToNextStep(state, context, state),
   };
 }
 

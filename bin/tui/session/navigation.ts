@@ -100,7 +100,8 @@ export function navigate(
       navigation.item ? [createHomeState(navigation.item)] : screens.slice(0, 1),
       context,
     );
-  const below = closeScreens(screens, navigation.closes);
+  // A question is over once it has been answered, so Esc must not lead back to it.
+  const below = closeScreens(screens, navigation.closes).filter(({ kind }) => kind !== 'skip');
   if (navigation.to === 'screen')
     return openScreen(
       below.filter(({ kind }) => kind !== navigation.screen.kind),

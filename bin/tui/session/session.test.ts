@@ -78,10 +78,10 @@ it('] opens the next step and then skips it, and [ moves back along the core pat
   const { press, topScreen, ports } = open(resumeAt('lesson', 'etcd/revisions'));
   press(']');
   expect(topScreen()).toBe('lesson etcd/watching');
-  press(']');
+  press(']', 'y');
   expect(topScreen()).toBe('exercise etcd/watch');
   expect(ports.calls).not.toContain('save read etcd/watching');
-  press(']');
+  press(']', 'y');
   expect(topScreen()).toBe('lesson apiserver/optimistic-concurrency');
   press('[', '[', '[', '[', '[');
   expect(topScreen()).toBe('lesson course/the-whole-picture');

@@ -1,4 +1,5 @@
 import type { ExerciseMetadata } from '../../../exercises/index.ts';
+import { sum } from '../../../platform/index.ts';
 import { haveAllPassed, isFailure, listFailures, type TestOutcome } from './test-state.ts';
 
 /**
@@ -32,6 +33,18 @@ export function getExerciseSteps({
 }: Pick<ExerciseMetadata, 'steps' | 'points'>): Step[] {
   const named = steps ?? Object.fromEntries(Object.keys(points).map((group) => [group, [group]]));
   return Object.entries(named).map(([title, groups], i) => ({ number: i + 1, title, groups }));
+}
+
+/** What an estimate of a step's time needs to know about its exercise. */
+export type ExerciseEffort = Pick<ExerciseMetadata, 'minutes' | 'points'>;
+
+/** Estimates the minutes for some test groups, from their share of the exercise's points. */
+export function estimateMinutes(
+  { minutes, points }: ExerciseEffort,
+  groups: readonly string[],
+): number {
+  const share = sum(groups.map((group) => points[group] ?? 0)) / sum(Object.values(points));
+  return Math.max(1, Math.round(minutes * share));
 }
 
 /**

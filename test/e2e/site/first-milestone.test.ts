@@ -153,6 +153,7 @@ describeInBrowsers((context) => {
     await visitor.click('#page .choice.right summary');
     await visitor.expectText('#page .score').toMatch(/1.*2|2.*1/);
     await visitor.click('#next');
+    await context.expectDialog('confirm');
     await visitor.expectText('article h1').toBe(texts.nextLesson);
     await visitor.click('.site-name');
     await visitor.expectText('a[data-checkpoint]').toContain(texts.skipped);

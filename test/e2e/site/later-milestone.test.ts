@@ -47,6 +47,7 @@ describeInBrowsers((context) => {
         'Choose a milestone',
       ])
         await visitor.click('#next', step);
+      await context.expectDialog('confirm');
       await visitor.click('.later-milestones summary', 'Run a database');
       expect(await visitor.listA11yViolations()).toEqual([]);
       await visitor.click('.later-milestones [open] button', 'Choose this milestone');
@@ -57,6 +58,7 @@ describeInBrowsers((context) => {
       await readLesson('CSI');
       await visitor.waitFor(/Checkpoint 12.*Run a database.*cluster goal counting-house/s);
       await visitor.click('#next', 'Choose a milestone');
+      await context.expectDialog('confirm');
       await visitor.expectText('.later-milestones [data-reached] h4').toBe('Run a database');
     },
   );

@@ -60,15 +60,18 @@ describeInBrowsers((context) => {
 
     await visitor.click('nav a', 'Workbench');
     await visitor.openWarmUp();
-    await visitor.click('#next', 'Cluster architecture');
+    await visitor.click('#next', 'Skip to: Cluster architecture');
+    await context.expectDialog('confirm');
     await visitor.expectText('a.next .item-title').toContain('Resource requests');
     await visitor.waitFor('on the first try');
     // `click` would scroll the page, and the bar gives way to the lesson's simulation.
     await visitor.tab.clickAt(600, Number(await visitor.tab.evaluate('innerHeight - 20')));
+    await context.expectDialog('confirm');
     await visitor.expectText('article h1').toContain('Resource requests');
     await visitor.click('.site-name');
     await visitor.expectText('#start-note').toBe('Resource requests and limits');
     await visitor.expectText('a[data-id="course/the-whole"] .done-mark').toBe('');
+    await visitor.expectText('a[data-id="course/the-whole"] .skip-mark').toContain('skipped');
 
     await visitor.click('.later-milestones summary', 'Run a database');
     await capture(visitor, 'choice');
@@ -111,6 +114,45 @@ describeInBrowsers((context) => {
       await capture(visitor, `front-${language.length}`);
     },
   );
+
+  it("a double click on Next doesn't skip the checkpoint that it opens", async () => {
+    const visitor = await visitWith('double', `workbench.html#checkpoint/${fit}`, {
+      skipped: {},
+      exercises: {
+        'start/warm-up': { firstPassedAt: Date.now() },
+        [fit]: { firstPassedAt: Date.now() },
+      },
+    });
+    await visitor.expectText('#next').toMatch(/^Skip to: ReplicaSets/);
+    await visitor.expectText('#page .takeaways').toContain('A node can be full');
+    await capture(visitor, 'takeaways');
+    const click = (detail: number) =>
+      visitor.tab.evaluate(
+        `void document.querySelector('#next').dispatchEvent(new MouseEvent('click', { detail: ${detail}, cancelable: true }))`,
+      );
+    await visitor.tab.evaluate('void (window.confirm = (text) => void (window.asked = text))');
+    await click(2);
+    expect(await visitor.tab.evaluate("'asked' in window")).toBe(false);
+    await click(1);
+    expect(await visitor.tab.evaluate('asked')).toContain('Skip “Checkpoint 1”?');
+    await visitor.waitUntilSaved();
+    await goTo(visitor, 'double', '');
+    await visitor.expectText('#start-note').toBe('Checkpoint 1');
+  });
+
+  it.each([
+    ['', 'step 2, What a Pod requests, about'],
+    ['zh-CN/', '第 2 步，Pod'],
+  ])('the front page names the step to continue with, at /%s', async (language, step) => {
+    const visitor = await visitWith(`step-${language.length}`, language, {
+      skipped: { 'lesson course/the-whole': 1, 'lesson scheduler/resources': 1 },
+      exercises: {
+        'start/warm-up': { firstPassedAt: Date.now() },
+        [fit]: { status: 'failed', passingSteps: ['Insufficient resources'] },
+      },
+    });
+    await visitor.expectText('#start-note').toContain(step);
+  });
 
   it('applies the choice and the skip that pages of 0.13.0 queued', async () => {
     const visitor = await context.visit('queued', 'search/');

@@ -105,7 +105,7 @@ describeInBrowsers((context) => {
     await visitor.waitFor('100 of 100');
     await visitor.waitFor('Your code runs on a simulated cluster');
     await waitForPods(visitor, 3);
-    await visitor.click('#verdict button', 'The real code');
+    await visitor.click('#verdict button', 'Guide to the real code');
     await visitor.waitFor('Upstream names');
   });
 
@@ -118,7 +118,7 @@ describeInBrowsers((context) => {
       await storeFiles(earlier, Object.fromEntries(finishCorePath()));
       await earlier.close();
       const visitor = await context.visit('finale', 'workbench.html');
-      await visitor.waitFor('Next: ');
+      await visitor.waitFor('Skip to: ');
       await visitor.tab.evaluate("void (location.hash = 'finale')");
       await visitor.skipScene();
       await visitor.waitFor('One Pod just passed through eight');

@@ -120,7 +120,7 @@ describeInBrowsers((context) => {
     for (const { id, file } of readCatalog(courseRoot)) {
       await visitor.tab.evaluate(`location.hash = '${id}'`);
       await visitor.expectText('#file-name').toBe(file);
-      await visitor.expectText('#next:not([hidden])').toMatch(/^Next: ./);
+      await visitor.expectText('#next:not([hidden])').toMatch(/^(Next|Skip to): ./);
       await visitor.expectText('#message, #notice').toBe('');
     }
   });

@@ -68,9 +68,11 @@ function declareTests(columns: number, rows: number): void {
     // The exercise has passed, so the lesson that's still next opens. Skipping it leaves it unread.
     await screen.waitFor('Cluster architecture');
     screen.send(']');
+    await screen.waitFor('Skip “Cluster architecture');
+    screen.send('y');
     await screen.waitFor('› Resource requests and limits');
     screen.send('Escape');
-    await screen.waitFor(/◐ lesson +Cluster architecture/);
+    await screen.waitFor(/◐ lesson +Cluster architecture.* skipped/);
     screen.send('/', 'etcd/mvcc-store', 'Enter');
     await screen.waitFor(/● exercise +The MVCC store .*100 of 100/);
     screen.send('q');

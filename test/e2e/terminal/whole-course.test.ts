@@ -68,9 +68,9 @@ async function expectEnding(title: string): Promise<void> {
     !screen.includes("A Pod's journey");
     screen = terminal.screen()
   ) {
-    terminal.send(']');
+    terminal.send(screen.includes('Press y to skip') ? 'y' : ']');
     // A goal's screen changes by itself while it connects, which doesn't mean that the key arrived.
-    if (screen.includes('Final project ›')) await terminal.waitFor("A Pod's journey");
+    if (screen.includes('Final project ›')) await terminal.waitFor('Press y to skip');
     await expect.poll(() => terminal.screen(), { timeout: 60_000 }).not.toBe(screen);
   }
   await skipFinale();
@@ -82,11 +82,13 @@ async function expectEnding(title: string): Promise<void> {
 describe.runIf(hasTmux())('in one session', { timeout: 600_000 }, () => {
   it('passes the core path, skips the last checkpoint, and ends on the final screen', async () => {
     await passAll(catalog.filter(({ heart }) => heart));
-    await terminal.waitFor('Press ] for a 10-minute checkpoint');
+    await terminal.waitFor('Next: Checkpoint 8');
     terminal.send(']');
     await terminal.waitFor('] skip checkpoint');
     terminal.send(']');
-    await terminal.waitFor('Press ] again');
+    await terminal.waitFor('Skip “Checkpoint 8”?');
+    terminal.send('y');
+    await terminal.waitFor('Takeaways');
     await expectEnding('The core path is complete');
   });
 

@@ -1,5 +1,6 @@
 import {
   describeOtherStep,
+  estimateMinutes,
   getCurrentStep,
   getExerciseSteps,
   getTestsState,
@@ -9,11 +10,13 @@ import {
   type ResultRecord,
   type TestResult,
   translateStepTitle,
+  wording,
 } from '../../../grader/index.ts';
 import { hasPassed } from '../../../learner/index.ts';
 import { Markup, markup } from '../../../text/index.ts';
 import { msg, t } from '../../../text/messages.ts';
 import { installAddress } from '../../frame/addresses.ts';
+import { formatDuration } from '../../frame/format-text.ts';
 import { inlineCodeMarkup } from '../code-markup.ts';
 import { actionButton } from '../dom.ts';
 import type { ExerciseState } from '../exercise/exercise-state.ts';
@@ -44,12 +47,21 @@ export function verdictMarkup(state: ExerciseState, options: VerdictOptions): Ma
     : markup`${output}${record.problem && problemMarkup(record.problem, options)}${failuresMarkup(record, state, options)}${details}${unlocked}`;
 }
 
-function nextStepMarkup({ step, exercise, symptom }: VerdictOptions): Markup | null {
+/** Names the step to do, below the one before it if that passes. */
+function nextStepMarkup(
+  { step, exercise, symptom }: VerdictOptions,
+  steps: ExerciseState['steps'] = [],
+): Markup | null {
   if (!step) return null;
   const { number } = step;
   const title = translateStepTitle(step.title);
   const total = getExerciseSteps(exercise).length;
-  return markup`${symptom !== undefined && symptomMarkup(symptom, exercise.id)}<p class="next-step"><b>${t('Step {number} of {total}: {title}', { number, total, title })}</b> ${actionButton('goToStep', msg('Go to the TODO'))}</p>`;
+  const time = t('about {time}', { time: formatDuration(estimateMinutes(exercise, step.groups)) });
+  const previous = steps[number - 2];
+  const finishLine =
+    previous?.state === 'works' &&
+    markup`<p><span class="pass">${wording.stepPasses(previous, total)}</span> ${wording.goodPlaceToStop()}</p>`;
+  return markup`${finishLine}${symptom !== undefined && symptomMarkup(symptom, exercise.id)}<p class="next-step"><span><b>${t('Step {number} of {total}: {title}', { number, total, title })}</b> <small>${time}</small></span> ${actionButton('goToStep', msg('Go to the TODO'))}</p>`;
 }
 
 function symptomMarkup(symptom: string, id: string): Markup {
@@ -63,10 +75,10 @@ function failuresMarkup(
   options: VerdictOptions,
 ): Markup | null {
   const [first, ...others] = listFailures(record.tests);
-  if (!first) return record.problem ? null : nextStepMarkup(options);
+  if (!first) return record.problem ? null : nextStepMarkup(options, steps);
   const renderClosed = (test: TestResult): Markup => failureMarkup(test, record, options, false);
   if (record.unstartedStep)
-    return markup`${nextStepMarkup(options)}${collapse(msg('Tests to pass ({count})'), [first, ...others].map(renderClosed))}`;
+    return markup`${nextStepMarkup(options, steps)}${collapse(msg('Tests to pass ({count})'), [first, ...others].map(renderClosed))}`;
   const current = getCurrentStep(steps, record.tests);
   const note =
     describeOtherStep(steps, record.tests) ||
@@ -80,14 +92,14 @@ ${collapse(msg('Other failures ({count})'), others.map(renderClosed))}`;
 /** Renders the buttons that a pass unlocks. */
 function unlockedMarkup({ text }: VerdictOptions): Markup {
   return markup`<p class="actions">${new Markup(text.demo)}
-${actionButton('solution', msg('Solution'))}${actionButton('compare', msg('Compare'))}${text.guide ? actionButton('guide', msg('The real code')) : null}</p>`;
+${actionButton('solution', msg('Solution'))}${actionButton('compare', msg('Compare'))}${text.guide ? actionButton('guide', msg('Guide to the real code')) : null}</p>`;
 }
 
 const symbols = { passed: '✓', wrong: '✗', waiting: '○' } as const;
 
 function groupsMarkup(record: ResultRecord, { exercise }: VerdictOptions): Markup | null {
   if (record.tests.length === 0) return null;
-  const rows = listGroupPoints(record, exercise.points).map(({ group, earned, worth }) => {
+  const rows = listGroupPoints(record, exercise.points).map(({ group }) => {
     const tests = record.tests.filter((test) => test.group === group);
     const testsState = getTestsState(tests);
     const state = testsState === 'wrong' && record.unstartedStep ? 'waiting' : testsState;
@@ -96,7 +108,7 @@ function groupsMarkup(record: ResultRecord, { exercise }: VerdictOptions): Marku
       state === 'waiting'
         ? t('to do')
         : t('{passed} of {total} tests', { passed, total: tests.length });
-    return markup`<tr data-state="${state}"><th scope="row"><i aria-hidden="true">${symbols[state]}</i> ${translateStepTitle(group)}</th><td>${result}</td><td>${t('{earned} of {worth} points', { earned, worth })}</td></tr>`;
+    return markup`<tr data-state="${state}"><th scope="row"><i aria-hidden="true">${symbols[state]}</i> ${translateStepTitle(group)}</th><td>${result}</td><td>${state !== 'passed' && formatDuration(estimateMinutes(exercise, [group]))}</td></tr>`;
   });
   return markup`<table class="groups"><tbody>${rows}</tbody></table>`;
 }

@@ -47,13 +47,7 @@ export const checkpointKeys: readonly KeyBinding<CheckpointState, CheckpointKeyC
     keys: [']'],
     description: msg('Skip the rest of the checkpoint (you can reopen it from the map)'),
     footer: { rank: 1, label: msg('key::skip checkpoint') },
-    press: (state, context) =>
-      state.isJustOpened
-        ? {
-            state: { ...state, isJustOpened: false },
-            message: t('Press ] again to skip this checkpoint.'),
-          }
-        : continueAfterTask(state, context),
+    press: continueAfterTask,
   },
   backKey,
   ...appKeys,

@@ -1,8 +1,11 @@
 import { finaleId } from '../../../../cluster/index.ts';
 import {
   countQuestionsLeft,
+  findMilestoneOf,
   getCheckpointMinutes,
+  isMilestoneReached,
   type Milestone,
+  type Move,
   moveOn,
   nextStep,
   type PathStep,
@@ -11,7 +14,7 @@ import {
   type StepRef,
   toStep,
 } from '../../../../learner/index.ts';
-import { createSceneState } from '../../../../presenter/index.ts';
+import { createSceneState, findEnding } from '../../../../presenter/index.ts';
 import { clickable, type Line, span } from '../../../../text/index.ts';
 import { t } from '../../../../text/messages.ts';
 import type { Place } from '../../ports.ts';
@@ -20,14 +23,21 @@ import type { CloseMode, Outcome, StackNavigation } from '../../session/outcome.
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { createGoalState, type GoalState, goalItemStatus, isProject } from '../goal/goal-state.ts';
 import type { ScreenState } from '../screen-state.ts';
+import { askBeforeSkipping } from '../skip/skip-state.ts';
 import { openCompletionSummary } from '../summary/completion.ts';
+import { createSummaryState } from '../summary/summary-state.ts';
+import { createTakeawaysState } from '../takeaways/takeaways-state.ts';
 import { type CheckpointState, createCheckpointState } from './checkpoint-state.ts';
 
-/** Invites the learner to the checkpoint if that's the next step, and returns null otherwise. */
-export function checkpointNotice({ outline, progress }: ScreenContext): Line | null {
+/** Invites the learner to an exercise's checkpoint if that's the next step, or returns null. */
+export function checkpointNotice(
+  exercise: StepRef,
+  { outline, progress }: ScreenContext,
+): Line | null {
   const next = nextStep(outline, progress);
-  if (next?.kind !== 'checkpoint' || countQuestionsLeft(next, progress) < questionCount)
+  if (next?.kind !== 'checkpoint' || next.milestone !== findMilestoneOf(outline, exercise))
     return null;
+  if (countQuestionsLeft(next, progress) < questionCount) return null;
   const text = t('Press ] for a {minutes}-minute checkpoint: three questions, then a task.', {
     minutes: getCheckpointMinutes(next.milestone),
   });
@@ -62,13 +72,23 @@ export function findShownTask(
   return milestone ? toStep('checkpoint', milestone) : undefined;
 }
 
-/** Leaves a checkpoint or the final project for the next step. */
+/** Leaves the checkpoint or the final project on screen, and asks first if that skips it. */
 export function continueAfterTask<State extends ScreenState>(
   state: State,
   context: ScreenContext,
 ): Outcome<State> {
-  const { kind, id } = findShownTask(state, context)!;
-  const outcome = goToNextStep(state, context, { kind, id });
+  const task = findShownTask(state, context)!;
+  return askBeforeSkipping(state, context, task) ?? leaveTask(state, context, task);
+}
+
+/** Leaves a checkpoint or the final project for the next step. A built milestone's takeaways come first. */
+export function leaveTask<State>(
+  state: State,
+  context: ScreenContext,
+  task: PathStep,
+): Outcome<State> {
+  const { kind, id } = task;
+  const outcome = openTakeaways(state, context, task) ?? goToNextStep(state, context, task);
   const place: Place = kind === 'goal' ? { screen: 'home', id: null } : { screen: 'exercise', id };
   // The finale and the summaries save no place, so the next launch would come back here.
   const effects: Effect[] = [
@@ -77,6 +97,25 @@ export function continueAfterTask<State extends ScreenState>(
     ...(outcome.effects ?? []),
   ];
   return { ...outcome, effects };
+}
+
+function openTakeaways<State>(
+  state: State,
+  context: ScreenContext,
+  task: PathStep,
+): Outcome<State> | null {
+  if (task.kind !== 'checkpoint' || !isMilestoneReached(task.milestone, context.progress))
+    return null;
+  const screen = createTakeawaysState(task.id);
+  return {
+    state,
+    navigation: { to: 'screen', screen, closes: 'all' },
+    effects: saveSkips(moveOn(context.outline, context.progress, task)),
+  };
+}
+
+function saveSkips({ skips }: Move): Effect[] {
+  return skips.length > 0 ? [save((progress) => progress.saveSkips(skips))] : [];
 }
 
 /**
@@ -88,20 +127,23 @@ export function goToNextStep<State>(
   context: ScreenContext,
   from?: StepRef,
 ): Outcome<State> {
-  const { to, skips } = moveOn(context.outline, context.progress, from);
+  const move = moveOn(context.outline, context.progress, from);
+  const { to } = move;
   const summary = to?.kind !== 'checkpoint' && openCompletionSummary(state, context);
   return {
     ...(summary || { state, navigation: navigateToStep(to, context) }),
-    effects: skips.length > 0 ? [save((progress) => progress.saveSkips(skips))] : [],
+    effects: saveSkips(move),
   };
 }
 
-/** Opens a step of the path. Milestones are chosen on the map, which also follows the last step. */
+/** Opens a step of the path. Milestones are chosen on the map, and the course ends on its summary. */
 export function navigateToStep(
   step: PathStep | undefined,
   context: ScreenContext,
   closes: CloseMode = 'all',
 ): StackNavigation {
+  if (!step && findEnding(context.outline, context.progress) === 'course')
+    return { to: 'screen', screen: createSummaryState(null), closes: 'all' };
   if (!step || step.kind === 'milestone') return { to: 'map', item: step };
   if (step.kind === 'checkpoint')
     return { to: 'screen', screen: resumeCheckpoint(step.milestone, context) };

@@ -7,7 +7,7 @@ import { atQuestion, getQuestion, type ReviewState } from '../review/review-stat
 export interface CheckpointState extends ReviewState {
   readonly kind: 'checkpoint';
   readonly milestone: Milestone;
-  /** Until the learner does something here, `]` may be a repeat of the press that opened it. */
+  /** Whether the learner has yet to do anything here. */
   readonly isJustOpened: boolean;
 }
 

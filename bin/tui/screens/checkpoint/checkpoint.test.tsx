@@ -82,6 +82,8 @@ it('leads from a pass through the questions and the goal to the next lesson', as
   await reachTask();
   expect(await app.lastFrame()).toMatch(/Your function decided.*to continue the course/s);
   app.press('enter');
+  expectGolden(import.meta.dirname, 'takeaways-80x24', await app.lastFrame());
+  app.press('enter');
   expect(front()).toMatchObject({ kind: 'lesson', id: 'controllers/replicasets' });
 });
 
@@ -94,7 +96,7 @@ it.each([
   await startTask();
   if (isReached) await reachTask();
   expect(await app.lastFrame()).toMatch(isReached ? /Enter continue/ : /Checkpoint 1 ›.*\] skip/s);
-  app.press(']');
+  await app.pressSlowly(']', ...(isReached ? [] : ['y']), ']');
   expect(front()).toMatchObject({ kind: 'lesson', id: 'controllers/replicasets' });
   app.press('esc', 'up');
   expect(await app.lastFrame()).toMatch(row);
@@ -114,14 +116,29 @@ it.each(['1', '2', '3'])(
   },
 );
 
-it("isn't skipped by a double press, and can be reopened from the map after a skip", async () => {
+it("isn't skipped by repeated presses, and can be reopened from the map after a skip", async () => {
   await passUpTo(fit);
-  app.press(']', ']');
-  expect(await app.lastFrame()).toMatch(/Question 1 of 3.*Press \] again/s);
-  app.press(']');
+  app.press(']', ']', ']', ']');
+  expect(await app.lastFrame()).toContain('Skip “Checkpoint 1”?');
+  await app.pressSlowly('y', 'enter');
   expect(front()).toMatchObject({ kind: 'lesson', id: 'controllers/replicasets' });
   app.press('esc', 'up', 'enter');
   expect(await app.lastFrame()).toContain('Checkpoint 1 › Schedule a Pod');
+});
+
+it("stays its milestone's on the map, and isn't offered by an exercise that passes early", async () => {
+  await passUpTo(fit);
+  app.press('esc');
+  expect(await app.lastFrame()).toMatch(/milestone 1 of 8.*Next: Checkpoint 1/s);
+  const place = { screen: 'exercise', id: 'etcd/watch' } as const;
+  app = renderApp({
+    outline,
+    progress: { ...app.ports.progress.read(), place },
+    real: { content },
+  });
+  await app.lastFrame();
+  app.ports.saveAndGrade({ ...passedRecord, exercise: place.id });
+  expect(await app.lastFrame()).toContain('Next: Checkpoint 1 (press ])');
 });
 
 it('counts the questions that are left when the learner returns', async () => {
@@ -137,7 +154,7 @@ it('opens on the next launch after the pass', async () => {
 
 describe.each([
   { from: 'the pass', keys: [']'], next: 'Checkpoint 1' },
-  { from: 'the map after a skip', keys: [']', ']', ']', 'esc', 'up', 'enter'], next: null },
+  { from: 'the map after a skip', keys: [']', ']', 'y', ']', 'esc', 'up', 'enter'], next: null },
 ])('opened from $from, the next launch', ({ keys, next }) => {
   beforeEach(async () => {
     await passUpTo(fit);
@@ -208,7 +225,7 @@ it("comes before the finale, and doesn't come back after it", async () => {
   await passUpTo(exercises.at(-1)!);
   app.press(']');
   expect(front().kind).toBe('checkpoint');
-  app.press(']', ']');
+  await app.pressSlowly(']', 'y', ']');
   expect(front()).toMatchObject({ kind: 'scene', id: 'finale' });
   await relaunch();
   expect(await app.lastFrame()).toContain('The core path is complete');
@@ -230,7 +247,7 @@ describe('in an assignment', () => {
     expect(await app.lastFrame()).toMatch(/Question 1 of 3.*Ready for npx course hand-in/s);
     await startTask();
     await reachTask();
-    app.press('enter');
+    app.press('enter', 'enter');
     expect(front().kind).toBe('home');
     expect(await app.lastFrame()).toContain('Your assignment is done.');
   });
@@ -240,7 +257,7 @@ describe('in an assignment', () => {
     expect(await app.lastFrame()).toContain('Ready for npx course hand-in. Next: Checkpoint 8');
     app.press(']');
     await app.lastFrame();
-    app.press(']', ']');
+    await app.pressSlowly(']', 'y', ']');
     expect(front()).toMatchObject({ kind: 'scene', id: 'finale' });
   });
 });

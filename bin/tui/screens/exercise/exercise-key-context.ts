@@ -1,5 +1,5 @@
 import { listFailures } from '../../../../grader/index.ts';
-import { hasPassed } from '../../../../learner/index.ts';
+import { hasPassed, isSameItem, nextStep } from '../../../../learner/index.ts';
 import {
   describeSolutionLock,
   findItem,
@@ -79,6 +79,7 @@ export function getExerciseKeyContext(
     ...getScrollEdges(state, context),
     hasPrevious: getPreviousItem(context, state) !== undefined,
     done: record?.status === 'passed',
+    isNext: isSameItem(state, nextStep(context.outline, context.progress)),
     matches: reading.search
       ? findMatchingLines(briefPage(state, context).lines, reading.search.query).length
       : null,

@@ -2,7 +2,7 @@ import type { Block } from '../../../../content/index.ts';
 import { parseMarkdown, typeset, withTranslationNotice } from '../../../../content/index.ts';
 import { primerId } from '../../../../exercises/index.ts';
 import { getExerciseSteps, parseRules, translateRules } from '../../../../grader/index.ts';
-import { announceMilestone, findAssignmentOf, isRead } from '../../../../learner/index.ts';
+import { announceMilestone, isRead } from '../../../../learner/index.ts';
 import {
   type ExerciseText,
   findItem,
@@ -111,7 +111,7 @@ const layOutVerdict = memoizeLast(
       width,
       height: layout.height - 2 - (footer.length > 2 ? footer.length : 0),
       points: exercise?.points ?? {},
-      isAssigned: findAssignmentOf(outline, id) !== undefined,
+      minutes: exercise?.minutes ?? 0,
       rules: text && exercise ? getRules(text, exercise) : [],
       hasLesson: lesson !== undefined,
       hasGuide: text?.guide !== undefined,

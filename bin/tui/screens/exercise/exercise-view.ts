@@ -1,6 +1,7 @@
-import { translateStepTitle } from '../../../../grader/index.ts';
+import { estimateMinutes, translateStepTitle } from '../../../../grader/index.ts';
 import {
   assignmentMessages as assignmentWords,
+  describeOpenStep,
   exerciseProgress,
   findAssignmentOf,
   formatEarnedPoints,
@@ -12,6 +13,7 @@ import {
 } from '../../../../learner/index.ts';
 import {
   adviseAfterHints,
+  findItem,
   getGroupHints,
   highlightLines,
   lookUpExercise,
@@ -100,7 +102,7 @@ function resetStatus({ reset, overlay }: ExerciseState): Line | null {
 /** Announces a checkpoint or a summary, which must not hide that the assignment is ready. */
 function milestoneStatus(state: ExerciseState, context: ScreenContext): Line | null {
   if (!isPassing(context.progress, state.id)) return null;
-  const notice = checkpointNotice(context) ?? completionNotice(context);
+  const notice = checkpointNotice(state, context) ?? completionNotice(context);
   return notice && (handInNotice(state, context) ?? notice);
 }
 
@@ -129,7 +131,16 @@ function drawStatus(state: ExerciseState, context: ScreenContext): Line {
       ? clickable([span(messages.next(formatStepTitle(next)), 'muted')], { key: ']' })
       : [];
   }
-  return state.overlay ? stuckStatus(state, context) : editInstructions(state, context);
+  if (state.overlay) return stuckStatus(state, context);
+  return openStepStatus(state, context) ?? editInstructions(state, context);
+}
+
+/** Names the step to continue with, while the brief covers the verdict that would name it. */
+function openStepStatus(state: ExerciseState, context: ScreenContext): Line | null {
+  if (state.pane !== 'brief' || exerciseLayout(context).sideBySide) return null;
+  const item = findItem(context.outline, state);
+  const step = item && describeOpenStep(item, context.progress);
+  return step ? [span(messages.nextStep(step), 'accent')] : null;
 }
 
 /** Says what to do after the last hint, which may be too long to leave room for the advice. */
@@ -295,25 +306,21 @@ function ungradedLines(state: ExerciseState, context: ScreenContext, width: numb
     ...wrapLine([span(instructions)], width),
     [],
     ...(hasPassed(context.progress, state.id) ? [...wrapLine([span(advice)], width), []] : []),
-    ...(exercise ? groupOverviewLines(exercise.points, !assignment) : []),
+    ...(exercise ? groupOverviewLines(exercise) : []),
     ...(assignment
       ? [[], ...wrapLine([span(assignmentWords.counts[assignment.count], 'muted')], width)]
       : []),
   ];
 }
 
-/** Lists the test groups, and optionally their points. */
-function groupOverviewLines(
-  points: Readonly<Record<string, number>>,
-  showsPoints: boolean,
-): Line[] {
-  const column = Math.max(...Object.keys(points).map(translateStepTitle).map(widthOf));
-  return Object.entries(points).map(([group, worth]) => [
+/** Lists the test groups and their minutes. */
+function groupOverviewLines(exercise: ExerciseItem['exercise']): Line[] {
+  const groups = Object.keys(exercise.points);
+  const column = Math.max(...groups.map(translateStepTitle).map(widthOf));
+  return groups.map((group) => [
     span('○ ', 'muted'),
     span(padToWidth(translateStepTitle(group), column)),
-    ...(showsPoints
-      ? [span(`  ${t('{worth} points', { worth: String(worth).padStart(3) })}`, 'muted')]
-      : []),
+    span(`  ${t('{minutes} min', { minutes: estimateMinutes(exercise, [group]) })}`, 'muted'),
   ]);
 }
 

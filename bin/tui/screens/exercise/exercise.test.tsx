@@ -46,7 +46,7 @@ it('unlocks the guide after a pass, and reveals its answer on request', async ()
   app.press('o');
   expect(await app.lastFrame()).toContain('The guide unlocks once your code passes.');
   app.ports.saveAndGrade(passedRecord);
-  expect(await app.lastFrame()).toContain('Press o to see the real code');
+  expect(await app.lastFrame()).toContain('Press o for a guide');
   app.press('o', 'G');
   expect(await app.lastFrame()).toContain('Press a to see the answer.');
   expect(await app.lastFrame()).not.toContain('tombstone');
@@ -62,7 +62,7 @@ it("doesn't offer a guide when the exercise has none", async () => {
   app.press('o');
   expect(await app.lastFrame()).toContain('Passed');
   expect(await app.lastFrame()).toContain('This exercise has no guide.');
-  expect(await app.lastFrame()).not.toContain('Press o to see the real code');
+  expect(await app.lastFrame()).not.toContain('Press o for a guide');
 });
 
 it.each([
@@ -355,7 +355,7 @@ it("shows the cluster key in a small terminal's footer, unless the learner needs
   expect(await app.lastFrame()).toContain('K cluster');
   for (const record of [failedRecord, failedRecord]) {
     app.ports.saveAndGrade(record);
-    expect(await app.lastFrame()).toContain('] next  e edit  h hint  t trace');
+    expect(await app.lastFrame()).toContain('] move on  e edit  h hint  t trace');
   }
   app.ports.saveAndGrade(passedRecord);
   expect(await app.lastFrame()).toContain('K cluster');

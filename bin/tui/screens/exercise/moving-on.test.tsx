@@ -13,7 +13,8 @@ import { passedRecord } from '../../fixture/records.ts';
 import { renderApp, type TestApp } from '../../testing/render-app.tsx';
 
 const course = await readCourseOutline(courseRoot);
-const { outline, catalog } = course;
+const { catalog } = course;
+const outline = { ...course.outline, isOnLinux: true };
 const content = createContentPort(new LearnerContext(course, undefined));
 await content.prepare();
 
@@ -86,16 +87,16 @@ it('plays the finale with one exercise left, and again once that passes', async 
   const before = [`checkpoint ${ids.at(-1)}`, 'lesson controllers/informers-and-queues'];
   await open(id, { progress: markSkipped(createPassedProgress(ids, id), before, 1) });
   app.ports.saveAndGrade({ ...passedRecord, exercise: id, status: 'failed', points: 92 });
-  await app.pressSlowly(']', ']', ']');
+  await app.pressSlowly(']', 'y', ']', 'y');
   expect(front()).toMatchObject({ kind: 'exercise', id });
-  await app.pressSlowly(']');
+  await app.pressSlowly(']', 'y');
   expect(front()).toMatchObject({ kind: 'scene', id: 'finale' });
   app.press('enter');
   expect(await app.lastFrame()).toMatch(
     /reached the end of the core path.*You wrote 7 components/s,
   );
   app.press('enter');
-  expect(front().kind).toBe('home');
+  expect(front()).toMatchObject({ kind: 'lesson', id: 'addons/the-real-one' });
   await open(id, { progress: { ...app.ports.progress.read(), place: { screen: 'exercise', id } } });
   expect(app.session.current().context.completed).toBeNull();
   app.ports.saveAndGrade({ ...passedRecord, exercise: id });

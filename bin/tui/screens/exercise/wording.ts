@@ -93,19 +93,9 @@ export const messages = {
     plural('{count} test waiting for {step}', '{count} tests waiting for {step}', count, {
       step: translateAwaitedStep(step),
     }),
-  nextStep: ({ number, title }: Step) =>
-    t('Next: step {number}, {title}. Press e to edit.', {
-      number,
-      title: translateStepTitle(title),
-    }),
+  nextStep: (step: string) => t('Next: {step}. Press e to edit.', { step }),
   implementNext: (step: string) =>
     t('Next, implement {step}. Press e to edit.', { step: translateAwaitedStep(step) }),
-  stepPasses: ({ number, title }: Step, total: number) =>
-    t('Step {number} of {total} passes: {title}', {
-      number,
-      total,
-      title: translateStepTitle(title),
-    }),
   stepsPass: (count: number, total: number) =>
     t(', {count} of {total} steps pass', { count, total }),
   notRun: (count: number) => plural('{count} test not run', '{count} tests not run', count),

@@ -67,7 +67,7 @@ it('groups the core path by milestone, and counts progress toward the next one',
   const played = markGoalReached(progress, outline.milestones[0]!.goal, 0);
   app = renderApp({ outline, progress: played }, large);
   const frame = await app.lastFrame();
-  expect(frame).toMatch(/milestone 3 of 8 .* 0 of 2 done/);
+  expect(frame).toMatch(/milestone 2 of 8 .* 1 of 2 done/);
   expect(frame).toMatch(/Milestone 1: Schedule a Pod +✓ reached/);
   expect(frame).toMatch(/Milestone 2: .* checkpoint to do/);
   expect(frame).not.toMatch(/Milestone 3: .*reached/);

@@ -1,7 +1,8 @@
 import { addGoalNotice, parseMarkdown, typesetAll } from '../../../../content/index.ts';
-import { translateStepTitle } from '../../../../grader/index.ts';
+import { estimateMinutes, getExerciseSteps, translateStepTitle } from '../../../../grader/index.ts';
 import {
   countQuestionsLeft,
+  describeOpenStep,
   exerciseProgress,
   formatEarnedPoints,
   formatMinutes,
@@ -149,22 +150,23 @@ function formatMetadata(item: Entry, { progress }: ScreenContext): string {
 function exerciseRows(item: ExerciseItem, context: ScreenContext): [string, string][] {
   const { exercise } = item;
   const lesson = findItem(context.outline, { kind: 'lesson', id: exercise.lesson });
-  const groups = Object.entries(exercise.points).map(
-    ([group, points]) => `${translateStepTitle(group)} ${points}`,
+  const steps = getExerciseSteps(exercise).map(
+    ({ title, groups }) =>
+      `${translateStepTitle(title)} ${formatMinutes(estimateMinutes(exercise, groups))}`,
   );
   const score = getAssignmentScores(context)?.exercises.get(exercise.id);
   return [
     [t('detail::your file'), exercise.file],
     [t('detail::status'), formatStatus(item, context)],
     [t('detail::taught in'), lesson ? titleOf(lesson) : exercise.lesson],
-    [
-      t('detail::points'),
-      score ? t('{points} in your assignment', { points: score.worth }) : groups.join(' · '),
-    ],
+    score
+      ? [t('detail::points'), t('{points} in your assignment', { points: score.worth })]
+      : [t('detail::steps'), steps.join(' · ')],
   ];
 }
 
-function formatStatus({ exercise }: ExerciseItem, context: ScreenContext): string {
+function formatStatus(item: ExerciseItem, context: ScreenContext): string {
+  const { exercise } = item;
   if (isPassing(context.progress, exercise.id))
     return isClusterPart(exercise.id, context)
       ? t('passed, and now part of your cluster')
@@ -172,7 +174,11 @@ function formatStatus({ exercise }: ExerciseItem, context: ScreenContext): strin
   const { status } = exerciseProgress(context.progress, exercise.id);
   if (status === 'none') return t('status::not started');
   const score = getAssignmentScores(context)?.exercises.get(exercise.id);
-  return score ? formatEarnedPoints(score) : formatExerciseProgress(exercise, context.progress);
+  const done = score
+    ? formatEarnedPoints(score)
+    : formatExerciseProgress(exercise, context.progress);
+  const step = describeOpenStep(item, context.progress);
+  return step ? t('{done}. Next: {step}.', { done, step }) : done;
 }
 
 const labelWidth = 11;

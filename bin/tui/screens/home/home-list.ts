@@ -9,7 +9,10 @@ import {
   getCheckpointStatus,
   getMilestoneOf,
   isBonus,
+  isLeftSkipped,
   isMilestoneReached,
+  isReached,
+  isSkipped,
   type Milestone,
   measurePathProgress,
   milestoneMinutesLeft,
@@ -23,6 +26,7 @@ import {
   hasWon,
   highlightMatches,
   memoizeLast,
+  skipWords,
 } from '../../../../presenter/index.ts';
 import {
   foldForSearch,
@@ -179,8 +183,11 @@ function entryLine(entry: Entry, options: RowOptions): Line {
   const left = [...entryPrefix(entry, options), ...highlightMatches(title, query)];
   const note = [span(noteOf(entry, options), 'muted')];
   const fits = (line: Line) => lineWidth(line) + lineWidth(note) + 2 <= width;
-  // If space is short, prefer the title, since the details pane shows the rest.
-  const fitting = [[...left, ...componentSuffix(entry, options)], left].find(fits);
+  // If space is short, prefer the title, since the details pane shows the rest. A skip always shows.
+  const shortened = isSkippedEntry(entry, options.context)
+    ? truncateLine(left, width - lineWidth(note) - 2)
+    : left;
+  const fitting = [[...left, ...componentSuffix(entry, options)], shortened].find(fits);
   const row = fitting ? justifyLine(fitting, note, width) : truncateLine(left, width);
   return listRow(row, isSelected, options.width);
 }
@@ -225,7 +232,14 @@ function componentSuffix(entry: Entry, { showsAll, width }: RowOptions): Line {
   return name ? [span(`  (${name})`, 'muted')] : [];
 }
 
+/** A skipped checkpoint has a note of its own. */
+function isSkippedEntry(entry: Entry, { progress }: ScreenContext): boolean {
+  if (entry.kind === 'lesson' || entry.kind === 'exercise') return isLeftSkipped(entry, progress);
+  return entry.kind === 'goal' && isSkipped(progress, entry) && !isReached(entry.goal, progress);
+}
+
 function noteOf(entry: Entry, { context, width }: RowOptions): string {
+  if (isSkippedEntry(entry, context)) return skipWords.mark();
   if (entry.kind === 'goal') return difficultyLabel(entry.goal.level);
   if (entry.kind === 'challenge') return challengeWords.status(hasWon(entry.id, context.progress));
   if (entry.kind === 'checkpoint') {

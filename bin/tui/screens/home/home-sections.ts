@@ -6,6 +6,7 @@ import {
   getCorePath,
   getEpilogue,
   getProjectLessons,
+  getRealApiserverLessons,
   isMilestoneReached,
   isPastCorePath,
   itemsOf,
@@ -145,9 +146,12 @@ function wholePathSections(
   const choices = [...core, ...listLaterMilestones(outline)].map((each) =>
     toStep('milestone', each),
   );
+  const toSection = (each: Milestone) => addOptionalRows(milestoneSection(each), each, goals);
   return [
     { title: t('Choose a milestone'), entries: choices },
-    ...outline.milestones.map((each) => addOptionalRows(milestoneSection(each), each, goals)),
+    ...listCoreMilestones(outline).map(toSection),
+    { title: t('After the core path'), entries: getRealApiserverLessons(outline) },
+    ...listLaterMilestones(outline).map(toSection),
     projectSection(getProjectLessons(outline), goals),
     { title: t('Epilogue'), entries: getEpilogue(outline) },
   ].filter((section) => section.entries.length > 0);

@@ -1,4 +1,5 @@
 import {
+  describeOpenStep,
   formatEarnedPoints,
   formatMinutes,
   formatStepTitle,
@@ -128,7 +129,7 @@ function progressBar(done: number, total: number, width: number): Line {
 
 /**
  * Renders the first of these that applies: the search, workspace notices, a checkpoint, project
- * or finale that's next, the assignment, or a newly available scene (a demo of the learner's code).
+ * or finale that's next, the assignment, the step to continue with, or a scene (a demo of the learner's code).
  */
 function drawStatus(state: HomeState, context: ScreenContext): Line {
   const { search } = state;
@@ -144,15 +145,13 @@ function drawStatus(state: HomeState, context: ScreenContext): Line {
   if (state.selected?.kind === 'milestone')
     return [span(t('Take them in any order. The most useful come first.'), 'accent')];
   const assignment = assignmentLine(context);
-  const scene = assignment.length === 0 && findOfferedScene(state, context);
+  if (assignment.length > 0) return assignment;
+  const step = next && describeOpenStep(next, context.progress);
+  if (step) return [span(t('Next: {title} (press {key})', { title: step, key: 'c' }), 'accent')];
+  const scene = findOfferedScene(state, context);
   return scene
-    ? [
-        span(
-          t('New scene: press w to watch "{title}" in action.', { title: scene.title }),
-          'accent',
-        ),
-      ]
-    : assignment;
+    ? [span(t('Press w to watch "{title}" in action.', { title: scene.title }), 'accent')]
+    : [];
 }
 
 /** Renders the cluster map, the list and the selected item's details. */

@@ -67,7 +67,7 @@ it('continues in the chosen milestone, even after a relaunch', async () => {
   await launch(app.ports.progress.read());
   app.press('c');
   expect(front()).toMatchObject({ kind: 'lesson', id: 'controllers/overview' });
-  app.press(']');
+  app.press(']', 'y');
   expect(front()).toMatchObject({ kind: 'lesson', id: 'controllers/garbage-collection' });
 });
 
@@ -98,7 +98,7 @@ it('leads from a closing lesson to the checkpoint, and back to the choice', asyn
   expect(await app.lastFrame()).toContain('Next: Checkpoint 17');
   app.press(']');
   expect(await app.lastFrame()).toContain('Question 1 of 3');
-  app.press(']', ']');
+  await app.pressSlowly(']', 'y', 'enter');
   expect(await app.lastFrame()).toMatch(/▸ ○ Roll out.*GPU jobs +checkpoint skipped/s);
 });
 
@@ -119,18 +119,18 @@ it("says beforehand that a task can't run here, and lets the learner go on", asy
   await launch(itemsFor('drawbridge').reduce(finish, inMilestone('drawbridge')), { goals });
   app.press('1', 'enter', '1', 'enter', '1', 'enter', 'enter');
   expect(await app.lastFrame()).toMatch(/No etcdctl.*press \] to skip/s);
-  app.press(']');
+  await app.pressSlowly(']', 'y', 'enter');
   expect(await app.lastFrame()).toContain('▸ ○ Roll out');
 });
 
-it.each([']', 'esc'])(
-  '%s leaves a task without leaving its throwaway cluster running',
-  async (key) => {
+it.each([[[']', 'y']], [['esc']]])(
+  '%j leaves a task without leaving its throwaway cluster running',
+  async (keys) => {
     await launch(itemsFor('campsite').reduce(finish, inMilestone('campsite')));
     await app.pressSlowly('1', 'enter', '1', 'enter', '1', 'enter', 'enter', 'L', 'esc');
     expect(app.ports.calls).toContain('set up campsite');
     expect(app.ports.calls).not.toContain('quit campsite');
-    await app.pressSlowly(key);
+    await app.pressSlowly(...keys);
     expect(app.ports.calls).toContain('quit campsite');
   },
 );
@@ -171,7 +171,7 @@ it.each(['m', 'a'])('lists the final project for a beginner who presses %s', asy
 
 it('] skips the final project, and the closing summary says how to start it', async () => {
   expect(await launch(atProject)).toContain('] skip');
-  await app.pressSlowly(']');
+  await app.pressSlowly(']', 'y');
   expect(front()).toMatchObject({ kind: 'scene', id: 'finale' });
   expect(await app.pressSlowly('enter')).toMatch(
     /· Final project.*npx course cluster goal concierge.*✓ Roll out without downtime/s,

@@ -37,6 +37,10 @@ export function leaveLesson(state: LessonState, navigation: Navigation): Outcome
   return { state, effects: [savePosition(state)], navigation };
 }
 
+export function isEndInView(state: LessonState, context: ScreenContext): boolean {
+  return state.lesson !== null && isAtEnd(state, lessonPage(state, context));
+}
+
 /**
  * Adds what `]` and `x` save to their outcome. If the lesson's end is in view, they mark it as read
  * instead of skipping it, because a large terminal may show all of it without scrolling.
@@ -46,7 +50,7 @@ export function finishLesson(
   context: ScreenContext,
 ): Outcome<LessonState> {
   const { state, effects = [] } = outcome;
-  const isFinished = state.lesson !== null && isAtEnd(state, lessonPage(state, context));
+  const isFinished = isEndInView(state, context);
   const saves = isFinished && !isRead(context.progress, state.id) ? [saveAsRead(state)] : effects;
   return { ...outcome, effects: [savePosition(state), ...saves] };
 }

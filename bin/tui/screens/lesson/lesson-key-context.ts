@@ -1,3 +1,4 @@
+import { isSameItem, nextStep } from '../../../../learner/index.ts';
 import { getAnswer, isAnsweredCorrectly } from '../../../../presenter/index.ts';
 import type {
   MoveKeyContext,
@@ -36,6 +37,7 @@ export function getLessonKeyContext(state: LessonState, context: ScreenContext):
     ...scrollEdges(page, topLineAt(state.position, page)),
     hasPrevious: getPreviousItem(context, state) !== undefined,
     done: isAtEnd(state, page),
+    isNext: isSameItem(state, nextStep(context.outline, context.progress)),
     matches: state.search ? findMatchingLines(page.lines, state.search.query).length : null,
     questionCount: page.questions.length,
     termCount: termsInView(page, state, context).length,

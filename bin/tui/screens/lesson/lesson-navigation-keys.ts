@@ -12,7 +12,8 @@ import { exercisesOf, type ScreenContext } from '../../session/screen-context.ts
 import { topLineAt } from '../../text/page.ts';
 import { goToNextStep } from '../checkpoint/checkpoint-navigation.ts';
 import { openSimulation } from '../simulation/open-simulation.ts';
-import { finishLesson, leaveLesson } from './lesson-actions.ts';
+import { askBeforeSkipping } from '../skip/skip-state.ts';
+import { finishLesson, isEndInView, leaveLesson } from './lesson-actions.ts';
 import type { LessonKeyContext } from './lesson-key-context.ts';
 import { lessonPage } from './lesson-page.ts';
 import { type LessonState, simulationsOf } from './lesson-state.ts';
@@ -34,7 +35,12 @@ export const lessonNavigationKeys: readonly KeyBinding<LessonState, LessonKeyCon
   },
   {
     ...nextStepKey(),
-    press: (state, context) => finishLesson(goToNextStep(state, context, state), context),
+    press: (state, context) => {
+      const question = isEndInView(state, context)
+        ? null
+        : askBeforeSkipping(state, context, state);
+      return finishLesson(question ?? goToNextStep(state, context, state), context);
+    },
   },
   playKey(playSimulation),
   clusterKey(10, leaveLesson),

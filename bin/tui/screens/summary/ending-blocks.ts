@@ -1,19 +1,11 @@
+import type { LessonHead } from '../../../../content/index.ts';
 import {
   type BuiltSummary,
   builtWords,
-  type FileStats,
   type StatsByExercise,
 } from '../../../../presenter/index.ts';
-import {
-  indentLines,
-  justifyLine,
-  type Line,
-  line,
-  lineWidth,
-  span,
-  wrapLine,
-} from '../../../../text/index.ts';
-import { joinItems, t } from '../../../../text/messages.ts';
+import { indentLines, type Line, line, span, wrapLine } from '../../../../text/index.ts';
+import { t } from '../../../../text/messages.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 import { commandLines } from '../cluster/pane-texts.ts';
 import { suggestions } from './suggestions.ts';
@@ -43,28 +35,20 @@ export function taskLines({ tasks }: BuiltSummary, width: number): Line[] {
 }
 
 /** Lists each file that the learner wrote and what it does. */
-export function learnerFileLines(
-  { passed }: BuiltSummary,
-  stats: StatsByExercise,
-  width: number,
-): Line[] {
-  return passed.flatMap((exercise) => [
-    ...fileNameLines(exercise, stats[exercise.id], width),
-    ...(exercise.does ? indentLines(wrapLine(line(t(exercise.does)), width - 2), '  ') : []),
+export function learnerFileLines({ passed }: BuiltSummary, width: number): Line[] {
+  return passed.flatMap(({ file, does }) => [
+    [span('● ', 'pass'), span(file, 'strong')],
+    ...(does ? indentLines(wrapLine(line(t(does)), width - 2), '  ') : []),
   ]);
 }
 
-/** Renders a file name and its statistics, on two rows if they don't fit on one. */
-function fileNameLines(
-  { file }: BuiltSummary['passed'][number],
-  stats: FileStats | undefined,
-  width: number,
-) {
-  const name = [span('● ', 'pass'), span(file, 'strong')];
-  if (!stats) return [name];
-  const note = line(joinItems([builtWords.lines(stats), builtWords.tests(stats)]), 'muted');
-  const fits = lineWidth(name) + lineWidth(note) + 2 <= width;
-  return fits ? [justifyLine(name, note, width)] : [name, [span('  '), ...note]];
+/** Renders a heading, and then a block for each lesson's summary. */
+export function takeawayBlocks(lessons: readonly LessonHead[], width: number): Line[][] {
+  const blocks = lessons.map(({ title, summary }) => [
+    ...wrapLine(line(title, 'strong'), width),
+    ...wrapLine(line(summary), width),
+  ]);
+  return [[line(t('Takeaways'), 'heading')], ...blocks];
 }
 
 /** Lists the suggestions for what to do next that apply to this learner. */

@@ -1,5 +1,5 @@
+import { realApiserverLessonId } from '../../../../exercises/index.ts';
 import { formatStepTitle, nextStep } from '../../../../learner/index.ts';
-import { findEnding } from '../../../../presenter/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import type { ScreenContext } from '../../session/screen-context.ts';
 
@@ -12,10 +12,7 @@ export interface Suggestion {
   readonly command?: string;
 }
 
-/**
- * In the order the final summary lists them. `findEnding` returns `course` once every exercise has
- * passed.
- */
+/** In the order the final summary lists them. */
 export const suggestions: readonly Suggestion[] = [
   {
     title: msg('Go on call.'),
@@ -41,15 +38,15 @@ export const suggestions: readonly Suggestion[] = [
   },
   {
     title: msg('Try real Kubernetes.'),
-    text: () => t('The last lesson runs your code in a real cluster.'),
-    command: 'npx course read addons/the-real-one',
+    text: ({ outline, progress }) =>
+      nextStep(outline, progress)?.id === realApiserverLessonId
+        ? null
+        : t('One lesson runs your code with the real kube-apiserver.'),
+    command: `npx course read ${realApiserverLessonId}`,
   },
   {
     title: msg('Test your cluster.'),
-    text: ({ outline, progress }) =>
-      findEnding(outline, progress) === 'course'
-        ? t('Run our own checks, which are modeled on the Kubernetes conformance tests.')
-        : null,
+    text: () => t('Run our own checks, which are modeled on the Kubernetes conformance tests.'),
     command: 'npx course cluster check',
   },
 ];

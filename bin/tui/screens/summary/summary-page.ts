@@ -15,6 +15,7 @@ import {
   areAllExercisesPassed,
   builtWords,
   findEnding,
+  listBuiltTakeaways,
   type StatsByExercise,
   summarizeBuilt,
 } from '../../../../presenter/index.ts';
@@ -41,7 +42,13 @@ import { createPage, type Page } from '../../text/page.ts';
 import { drawMap, largeMapSize } from '../home/cluster-map.ts';
 import { drawSmallMap } from '../home/small-map.ts';
 import { componentDescriptions } from './component-descriptions.ts';
-import { authorshipLines, learnerFileLines, suggestionLines, taskLines } from './ending-blocks.ts';
+import {
+  authorshipLines,
+  learnerFileLines,
+  suggestionLines,
+  takeawayBlocks,
+  taskLines,
+} from './ending-blocks.ts';
 import type { SummaryState } from './summary-state.ts';
 
 const maxTextWidth = 76;
@@ -86,7 +93,7 @@ export function isFinalSummary(
   return component === null && findEnding(outline, progress) !== null;
 }
 
-/** Renders the final summary: what was built, file by file, and what to do next. */
+/** Renders the final summary: what was built, file by file, what to do next, and the takeaways. */
 function finalSummaryBlocks(files: StatsByExercise, context: ScreenContext): Line[][] {
   const width = summaryWidth(context);
   const summary = summarizeBuilt(context.outline, context.progress);
@@ -103,8 +110,9 @@ function finalSummaryBlocks(files: StatsByExercise, context: ScreenContext): Lin
       ...authorshipLines(summary, files, context.partsOf(storyId), width),
     ],
     taskLines(summary, width),
-    learnerFileLines(summary, files, width),
+    learnerFileLines(summary, width),
     suggestionLines(context, width),
+    ...takeawayBlocks(listBuiltTakeaways(context.outline, summary), width),
     notes.flatMap((note) => wrapLine([span(note, 'muted')], width)),
   ];
 }

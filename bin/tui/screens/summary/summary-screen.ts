@@ -105,7 +105,7 @@ function drawStatus(state: SummaryState, context: ScreenContext): Line {
     span(
       atEnd
         ? t('Press s to save this page as Markdown for a README.')
-        : t('Press o to go on call, or Space for other next steps.'),
+        : t('Press o to go on call, or Space for other next steps and your takeaways.'),
       'accent',
     ),
   ];

@@ -1,21 +1,19 @@
 import {
   type EvaluatedStep,
-  findNextStep,
+  estimateMinutes,
   formatRuleNumbers,
   formatRuleRange,
-  type GroupPoints,
   getCurrentStep,
   getGroupRules,
   getTestsState,
   listGroupPoints,
   type Rule,
   type TestsState,
-  translateAwaitedStep,
   translateStepTitle,
 } from '../../../../../grader/index.ts';
 import { padToWidth, widthOf } from '../../../../../text/index.ts';
-import { msg, t } from '../../../../../text/messages.ts';
-import type { ResultRecord, TestResult } from '../../../ports.ts';
+import { plural, t } from '../../../../../text/messages.ts';
+import type { ResultRecord } from '../../../ports.ts';
 import { canWatchBeforePass } from '../../scene/watch-key.ts';
 import { messages as sceneMessages } from '../../scene/wording.ts';
 import { messages } from '../wording.ts';
@@ -32,16 +30,6 @@ export interface GroupSummary {
   /** The group's title, padded to the width of the longest one. */
   readonly title: string;
   readonly text: string;
-}
-
-/** The details that can follow a group's title. */
-interface GroupStats {
-  readonly passed: number;
-  readonly total: number;
-  readonly points: GroupPoints | null;
-  /** The step that the group is waiting for, such as `step 2`. */
-  readonly step: string | null;
-  readonly rules: readonly Rule[];
 }
 
 /**
@@ -86,88 +74,33 @@ function describeFailingStep(step: EvaluatedStep, current: EvaluatedStep): strin
   return step.state === 'broken' ? t('(passed before)') : '';
 }
 
-/** Summarizes each group, using the most detailed format that fits for all of them. */
+/** Summarizes each group: its tests if it passes and else its minutes, then its rules if they fit. */
 export function groupSummaries(record: ResultRecord, options: VerdictOptions): GroupSummary[] {
-  const groups = listGroupPoints(record, options.points).map((points) => {
-    const { group } = points;
+  const groups = listGroupPoints(record, options.points).map(({ group }) => {
     const tests = record.tests.filter((test) => test.group === group);
     // Without a failure to show, a failing group is one that the learner hasn't started.
     const state = getTestsState(tests);
     const status = state === 'wrong' && record.unstartedStep ? 'waiting' : state;
-    return { group, status, stats: getGroupStats(points, tests, options) };
+    const size =
+      status === 'passed'
+        ? plural('{count} test', '{count} tests', tests.length)
+        : t('{minutes} min', { minutes: estimateMinutes(options, [group]) });
+    return { group, status, size, rules: getGroupRules(group, options.rules) };
   });
   const titleWidth = Math.max(...groups.map(({ group }) => widthOf(translateStepTitle(group))));
-  const available = options.width - markerWidth - titleWidth;
-  const format =
-    formats.find((candidate) =>
-      groups.every(({ stats }) => widthOf(candidate(stats)) <= available),
-    ) ?? formats.at(-1)!;
-  return groups.map(({ group, status, stats }) => ({
-    group,
-    status,
-    title: padToWidth(translateStepTitle(group), titleWidth),
-    text: format(stats),
-  }));
+  const sizeWidth = Math.max(...groups.map(({ size }) => widthOf(size)));
+  const summarize = (formatRules: (rules: readonly Rule[]) => string): GroupSummary[] =>
+    groups.map(({ group, status, size, rules }) => ({
+      group,
+      status,
+      title: padToWidth(translateStepTitle(group), titleWidth),
+      text: `  ${padToWidth(size, sizeWidth)}  ${rules.length > 0 ? formatRules(rules) : ''}`.trimEnd(),
+    }));
+  const fits = ({ text }: GroupSummary): boolean =>
+    markerWidth + titleWidth + widthOf(text) <= options.width;
+  const withRules = [formatRuleNumbers, formatRuleRange].map(summarize);
+  return withRules.find((rows) => rows.every(fits)) ?? summarize(() => '');
 }
 
 /** The columns that the fold marker and status symbol take up before a title. */
 const markerWidth = 4;
-
-function getGroupStats(
-  points: GroupPoints,
-  tests: readonly TestResult[],
-  { rules, isAssigned }: VerdictOptions,
-): GroupStats {
-  const status = getTestsState(tests);
-  return {
-    passed: tests.filter(({ status }) => status === 'passed').length,
-    total: tests.length,
-    points: isAssigned ? null : points,
-    step: status === 'waiting' ? (findNextStep(tests)?.split(':')[0] ?? null) : null,
-    rules: getGroupRules(points.group, rules),
-  };
-}
-
-/**
- * The formats for the text after a title, from the most detailed to the most compact: tests, points
- * and rules; tests and rules; tests and points; tests only. The numbers are column widths.
- */
-const formats: readonly ((stats: GroupStats) => string)[] = [
-  (stats) =>
-    `${waitingText(stats, 25) ?? padToWidth(testsText(stats) + pointsText(stats), 25)} ${rulesNote(stats)}`.trimEnd(),
-  (stats) =>
-    `${waitingText(stats, 7) ?? testsText(stats)} ${rulesNote(stats, formatRuleRange)}`.trimEnd(),
-  (stats) =>
-    waitingText(stats, 18) ??
-    testsText(stats) + pointsText(stats, msg('points::{earned} of {worth}')),
-  (stats) => waitingText(stats, 7) ?? testsText(stats),
-];
-
-function testsText({ passed: passedCount, total }: GroupStats): string {
-  return `  ${`${passedCount}/${total}`.padStart(5)}`;
-}
-
-function pointsText(
-  { points }: GroupStats,
-  message: string = msg('{earned} of {worth} points'),
-): string {
-  if (!points) return '';
-  const { earned, worth } = points;
-  return `  ${t(message, { earned: String(earned).padStart(3), worth: String(worth).padStart(2) })}`;
-}
-
-/**
- * Formats the step that a group is waiting for to fit `columns`. Returns null if it isn't waiting.
- */
-function waitingText(stats: GroupStats, columns: number): string | null {
-  if (stats.step === null) return null;
-  const step = translateAwaitedStep(stats.step);
-  const text = [t('{step} not implemented', { step }), t('{step} to do', { step })].find(
-    (each) => widthOf(each) + 2 <= columns,
-  );
-  return padToWidth(`  ${text ?? step}`, columns);
-}
-
-function rulesNote({ rules }: GroupStats, format = formatRuleNumbers): string {
-  return rules.length === 0 ? '' : ` ${format(rules)}`;
-}

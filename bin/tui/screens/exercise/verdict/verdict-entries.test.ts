@@ -51,6 +51,7 @@ function renderFirstScreen(
 ) {
   const changed = { ...record, output, tests: tests.with(2, { ...tests[2]!, ...changes }) };
   const entries = verdictEntries(changed, initialFolds(changed), {
+    minutes: 30,
     width: 74,
     height,
     watchMode: 'scene',

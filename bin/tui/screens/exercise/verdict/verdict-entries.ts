@@ -2,6 +2,7 @@ import {
   addLineNumbers,
   type EvaluatedStep,
   findNextStep,
+  formatOpenStep,
   getCurrentStep,
   listAdvice,
   trapLines,
@@ -77,7 +78,7 @@ const blankEntry: Fold = { id: null, lines: [[]] };
 function headerLines(record: ResultRecord, options: VerdictOptions): Line[] {
   const { width, watchMode, symptom } = options;
   const passed = record.status === 'passed';
-  const next = getVerdictState(record) === 'waiting' ? nextText(record, options.steps) : null;
+  const next = getVerdictState(record) === 'waiting' ? nextText(record, options) : null;
   const texts = [
     ...(passed ? [span(t(sceneMessages.byWatchMode[watchMode].passMessage))] : []),
     ...(passed && options.milestone ? [span(options.milestone, 'pass', 'strong')] : []),
@@ -111,7 +112,7 @@ function afterPassLines(options: VerdictOptions): Line[] {
   const watchPrompt = watchPromptLines(watchMode, width, screenReader);
   const keys = line(t('Press s to see the solution, or d to compare it with yours.'), 'muted');
   const solution = indentLines(wrapLine(keys, width - 2), '  ');
-  const offer = clickable(line(t('Press o to see the real code for what you just wrote.')), {
+  const offer = clickable(line(t('Press o for a guide to the real code behind this exercise.')), {
     key: 'o',
   });
   const guide = options.hasGuide ? indentLines(wrapLine(offer, width - 2), '  ') : [];
@@ -124,9 +125,9 @@ function afterPassLines(options: VerdictOptions): Line[] {
   ];
 }
 
-function nextText({ tests }: ResultRecord, steps: readonly EvaluatedStep[]): string | null {
-  const step = getCurrentStep(steps, tests);
-  if (step) return messages.nextStep(step);
+function nextText({ tests }: ResultRecord, options: VerdictOptions): string | null {
+  const step = getCurrentStep(options.steps, tests);
+  if (step) return messages.nextStep(formatOpenStep(step, options));
   const next = findNextStep(tests);
   return next && messages.implementNext(next);
 }
@@ -151,7 +152,10 @@ function titleLines(record: ResultRecord, steps: readonly EvaluatedStep[]): Line
   const previousStep = steps[step.number - 2];
   return [
     previousStep
-      ? line(`✓ ${messages.stepPasses(previousStep, steps.length)}`, 'pass', 'strong')
+      ? [
+          span(wording.stepPasses(previousStep, steps.length), 'pass', 'strong'),
+          span(t('sentences:: ') + wording.goodPlaceToStop()),
+        ]
       : overallTitle(),
   ];
 }

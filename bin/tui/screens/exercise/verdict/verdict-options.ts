@@ -13,8 +13,8 @@ export interface VerdictOptions {
   readonly screenReader: boolean;
   /** The points for each group, in suite order. */
   readonly points: Readonly<Record<string, number>>;
-  /** Hides the groups' points, because an assignment has its own. */
-  readonly isAssigned?: boolean;
+  /** How long the whole exercise takes. */
+  readonly minutes: number;
   /** The brief's numbered rules. */
   readonly rules: readonly Rule[];
   readonly hasLesson: boolean;
