@@ -18,7 +18,7 @@ it('renders the first-run screen in a large terminal', async () => {
   expectGolden(`${folder}/screens/first-run`, 'first-120x40', await app.lastFrame());
 });
 
-it("? shows the current screen's keys, and why a key is disabled", async () => {
+it("? shows the current screen's keys, and which are disabled", async () => {
   const app = renderApp({ progress: partialProgress }, large);
   app.press('j', 'enter', 'x', '?');
   expectGolden(`${folder}/screens/help`, 'exercise-120x40', await app.lastFrame());

@@ -1,5 +1,12 @@
 import { memoizeLast } from '../../../../presenter/index.ts';
-import { fitLine, indentLines, type Line, span, wrapLine } from '../../../../text/index.ts';
+import {
+  fitLine,
+  indentLines,
+  type Line,
+  plainText,
+  span,
+  wrapLine,
+} from '../../../../text/index.ts';
 import { msg, t } from '../../../../text/messages.ts';
 import { bodyRows } from '../../components/layout.ts';
 import { panelBorder } from '../../components/panel.ts';
@@ -23,8 +30,8 @@ const mouseRows = [
 ] as const;
 
 /**
- * Lays out the help for a screen: its enabled keys, its disabled keys with the reasons, its
- * movement keys, and then all symbols.
+ * Lays out the help for a screen: its enabled keys, its disabled keys, its movement keys, and then
+ * the symbols that it shows.
  */
 export const helpPage = memoizeLast((state: ScreenState, context: ScreenContext): Page => {
   const screen = getScreen(state);
@@ -34,14 +41,13 @@ export const helpPage = memoizeLast((state: ScreenState, context: ScreenContext)
   const isDisabled = (key: AnyBinding) => getDisabledReason(key, keyContext) !== null;
   // Learners discover movement keys on their own, so they're listed last.
   const others = keys.filter((key) => !key.isMovement);
-  const draw = (key: AnyBinding) => keyLines(key, width);
+  const draw = (key: AnyBinding) => row(span(keysLabel(key), 'key'), t(key.description), width);
+  const drawn = screen.view.body(state, context).map(plainText).join('');
   const blocks = [
     section(t(title), others.filter((key) => !isDisabled(key)).flatMap(draw)),
     section(
-      t('Currently unavailable'),
-      others
-        .filter(isDisabled)
-        .flatMap((key) => keyLines(key, width, getDisabledReason(key, keyContext)!)),
+      t('Currently unavailable (each says why when you use it)'),
+      others.filter(isDisabled).flatMap(draw),
     ),
     section(t('Navigation'), keys.filter((key) => key.isMovement).flatMap(draw)),
     section(
@@ -54,9 +60,11 @@ export const helpPage = memoizeLast((state: ScreenState, context: ScreenContext)
     ),
     section(
       t('Symbols'),
-      allSymbols.flatMap(({ symbol, style, description }) =>
-        row(span(symbol, style), t(description), width),
-      ),
+      allSymbols
+        .filter(({ symbol }) => drawn.includes(symbol))
+        .flatMap(({ symbol, style, description }) =>
+          row(span(symbol, style), t(description), width),
+        ),
     ),
     wrapLine(
       [span(t('Each screen has its own keys. Press ? on any screen to see them.'), 'muted')],
@@ -71,12 +79,6 @@ export const helpPage = memoizeLast((state: ScreenState, context: ScreenContext)
 
 function section(title: string, lines: readonly Line[]): Line[] {
   return lines.length > 0 ? [[span(title, 'heading')], ...lines] : [];
-}
-
-function keyLines(key: AnyBinding, width: number, reason?: string): Line[] {
-  const description = t(key.description);
-  const text = reason ? t('{description}. {reason}', { description, reason }) : description;
-  return row(span(keysLabel(key), 'key'), text, width);
 }
 
 /** Renders a key or symbol, with its description wrapped in a second column. */

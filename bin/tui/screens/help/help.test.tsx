@@ -14,7 +14,7 @@ it.each(places)(
     const app = renderApp({ progress: { ...partialProgress, place } }, small);
     app.press('?');
     const first = await app.lastFrame();
-    expect(Number(/▼ (\d+) lines below/.exec(first)?.[1])).toBeLessThan(60);
+    expect(Number(/▼ (\d+) lines below/.exec(first)?.[1])).toBeLessThan(40);
     const pages = [first];
     for (let page = 0; page < 4; page++) {
       app.press('space');
