@@ -4,7 +4,6 @@ export type { DiffLine } from '../learner/index.ts';
 export {
   areAllExercisesPassed,
   type BuiltSummary,
-  type FileStats,
   findEnding,
   type StatsByExercise,
   summarizeBuilt,
