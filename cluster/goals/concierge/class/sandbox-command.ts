@@ -13,6 +13,7 @@ import {
   writableLink,
 } from '../../../../grader/hosting.ts';
 import { courseRoot } from '../../../../grader/index.ts';
+import { isInside } from '../../../runtime/isolation/node-files.ts';
 import { findSystemFolders } from '../../../runtime/isolation/system-folders.ts';
 import { bindSystemFolders } from '../../../runtime/shim/rootfs/pod-layout.ts';
 
@@ -114,8 +115,4 @@ function mountDevices(): string[] {
     ...devices.flatMap((path) => ['--dev-bind', path, path]),
     ...Object.entries(links).flatMap(([name, target]) => ['--symlink', target, `/dev/${name}`]),
   ];
-}
-
-function isInside(path: string, folders: readonly string[]): boolean {
-  return folders.some((folder) => path.startsWith(`${folder}/`));
 }
