@@ -6,7 +6,7 @@ const assignmentWords =
   /^(?:week|lab|hw|homework|assignment|exercise|task|submission|solution|final|version|group|team|woche|blatt|abgaben?|aufgabe|ubung|uebung|gruppe|losung|loesung|semaine|devoir|groupe|semana|tarea|grupo|entrega)s?$/;
 
 /** Words that `course hand-in`, browsers and timestamps add to file names. */
-const fileWords = /^(?:hand|in|handin|copy|late|v|am|pm|zip|ts)$/;
+const fileWords = /^(?:hand|in|handin|previous|copy|late|v|am|pm|zip|ts)$/;
 
 /** Checks whether a normalized word says what was submitted or when, rather than by whom. */
 export function isGenericWord(word: string): boolean {
