@@ -93,7 +93,7 @@ async function summarizeExercises(
     const tally = new TestTally();
     for await (const [job, record] of store.data.records(column.id)) {
       const learners = learnerCounts.get(job) ?? 0;
-      if (learners === 0) continue;
+      if (learners === 0 || record.status === 'not-gradable') continue;
       tally.add(record, learners);
       if (isInProgress(record)) inProgressJobs.add(job);
     }

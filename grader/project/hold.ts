@@ -56,6 +56,7 @@ function explain(
         `Install programs under /usr, and packages in ${packagesDir}. Then grade again, or mark it by hand.`,
         'For TypeScript, run this there:  npm init -y && npm install @kubernetes/client-node',
         'For Python:  /usr/bin/python3 -m venv --clear .venv && .venv/bin/pip install kubernetes',
+        'A `run` that names /usr/bin/python3 only sees the packages under /usr.',
       ];
     case 'unrepeatable':
       return [

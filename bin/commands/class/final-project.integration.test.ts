@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { CourseClass } from '../../../classroom/commands/class.ts';
 import { getWorkView } from '../../../classroom/commands/marking/marking-view.ts';
 import { parseAssignment } from '../../../classroom/inputs/assignment/assignment.ts';
+import { getStubPath, projectExercise } from '../../../classroom/inputs/assignment/project.ts';
 import { writeProject } from '../../../classroom/testing/fake-projects.ts';
 import { writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { canGrade } from '../../../cluster/goals/concierge/class/testing/projects.ts';
@@ -59,6 +60,14 @@ it('holds a project without bubblewrap, even with --sandbox auto', async () => {
   expect(await listTotals()).toEqual([null]);
 });
 
+it('tells a student with an untouched project only that it has no controller', async () => {
+  cpSync(getStubPath(projectExercise), join(dir, 'in/ada/concierge/run'));
+  await run(grade);
+  expect(await listTotals()).toEqual([0]);
+  expect(readFeedback('ada')).toContain('The project has no controller yet.');
+  expect(readFeedback('ada')).not.toContain('course reset');
+});
+
 describe.runIf(canGrade)('class grade', () => {
   it('runs a project again once its package is there, and no other', async () => {
     writeProject(join(dir, 'in/ada'), 2);
@@ -90,6 +99,8 @@ describe.runIf(canGrade)('class grade', () => {
     await run('override ada concierge 20 --reason Read');
     expect(await run('grade')).toMatchObject({ code: 0, out: expect.not.stringContaining('hold') });
     expect(await listTotals()).toEqual([20]);
+    expect(readFeedback('ada')).not.toContain('will look into it');
+    expect(readFileSync(join(dir, 'week/index.html'), 'utf8')).not.toContain('trials of stage');
   });
 
   it('gives a late team the points of the stages that it passed', nightly, async () => {

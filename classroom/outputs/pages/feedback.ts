@@ -119,7 +119,7 @@ export function listExerciseNotes(
   // Records that were graded before Node 26 was required may have this problem.
   const notes = record?.problem?.kind === 'old-node' ? [record.problem.message] : [];
   if (cell.status === 'not-submitted') notes.push(words.notSubmitted);
-  if (cell.status === 'not-gradable')
+  if (cell.status === 'not-gradable' && !cell.override)
     notes.push(lacksFile(cell) ? words.noGradableFile : words.notGradable);
   if (cell.status === 'waiting') notes.push(words.waiting);
   if (cell.held && !row.excused) notes.push(words.held);

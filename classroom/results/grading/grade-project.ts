@@ -60,7 +60,7 @@ function createUnstartedRecord({ id, points }: AssignedProject, job: Job): Resul
     sandbox: 'process',
     seed: 0,
     status: 'failed',
-    problem: { kind: 'missing', message: 'the project has no controller yet', at: null },
+    problem: { kind: 'unstarted', message: 'The project has no controller yet.', at: null },
     typeErrors: null,
     points: 0,
     maxPoints: sum(Object.values(points)),
