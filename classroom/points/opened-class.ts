@@ -134,8 +134,14 @@ export class OpenedClass {
   /** Returns the files of a job's solution, starting with the one that it grades. */
   async readSolution(job: string): Promise<{ path: string; text: string }[]> {
     const { root, file } = await this.locateSubmittedFile(job);
-    const graded = [file, readFileSync(join(root, file))] as const;
-    return [graded, ...[...readSources(root, file)].slice(1)].map(([path, content]) => ({
+    const graded = { path: file, text: decodeText(readFileSync(join(root, file))) };
+    return [graded, ...(await this.readHelpers(job))];
+  }
+
+  /** Returns the other files in a job's solution. */
+  async readHelpers(job: string): Promise<{ path: string; text: string }[]> {
+    const { root, file } = await this.locateSubmittedFile(job);
+    return [...readSources(root, file)].slice(1).map(([path, content]) => ({
       path,
       text: decodeText(content),
     }));

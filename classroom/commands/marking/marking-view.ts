@@ -211,7 +211,7 @@ export async function getWorkView(
   // The failure behind a project's hold helps the teacher to set its points.
   const heldRecord = isProject(part.exercise) ? fullRecord : null;
   const code = cell.job === null ? [] : await readCode(course, cell.job);
-  const hasHelpers = cell.job !== null && code !== undefined && !isProject(part.exercise);
+  const hasHelpers = cell.job !== null && !isProject(part.exercise);
   const withheld = explainWithheldPoints(part);
   const notes = [...listGeneralNotes(row), ...listExerciseNotes(row, part)];
   return {
@@ -249,7 +249,7 @@ export async function getWorkView(
     withheld,
     notes: notes.filter((note) => !withheld.includes(note)),
     code: code ?? [],
-    helpers: hasHelpers ? (await course.readSolution(cell.job)).slice(1) : [],
+    helpers: hasHelpers ? await course.readHelpers(cell.job) : [],
     own: findStudentLines(splitLines(stub), code ?? []),
     comments: Object.fromEntries(comments.map(({ line, text }) => [line, text])),
     groups: record
