@@ -6,6 +6,7 @@ import { getFullPath } from '../../learner/index.ts';
 import { searchDocuments } from '../../presenter/search/search-documents.ts';
 import { markup } from '../../text/markup.ts';
 import { lessonAddress } from '../frame/addresses.ts';
+import { createFrontPage } from '../front/page.ts';
 import { listReadingPages } from './pages.ts';
 import { listPassages, type Passage } from './search/passages.ts';
 import { english as course } from './testing/courses.ts';
@@ -13,7 +14,10 @@ import { typeset } from './typeset.ts';
 
 const link = (address: string) => `/${address}`;
 const pages = new Map(
-  listReadingPages(course).map((page) => [page.address, page.body(link, 'assets').text]),
+  [await createFrontPage(course), ...listReadingPages(course)].map((page) => [
+    page.address,
+    page.body(link, 'assets').text,
+  ]),
 );
 const pageOf = (lesson: string) => pages.get(lessonAddress(lesson))!;
 const capture = (html: string, pattern: RegExp) => [...html.matchAll(pattern)].map(([, x]) => x!);
@@ -29,6 +33,7 @@ const stripSyntax = (text: string) => text.replace(/[\s`*_|\\[\]"'-]/g, '');
 function listLines(body: string): string[] {
   return body
     .replace(/^- id: .*\n {2}checkpoint: true(\n .*)+/gm, '')
+    .replace(/^- id: .*\n {2}question: .*\n {2}bug:(\n .*)+/gm, '')
     .replace(/^(setup|tasks):.*|^ {4,}(predict|options|answer|do):.*/gm, '')
     .replace(/^ *(- instruction|result): /gm, '')
     .replace(/^```simulation\n.*|^ *```.*|^ *(- id|choices|correct):.*|^[|: -]+$/gm, '')
@@ -143,9 +148,9 @@ describe('the search', () => {
   });
 
   it('links only to anchors that exist', () => {
-    const dead = passages.filter(({ kind, address }) => {
+    const dead = passages.filter(({ address }) => {
       const [page, anchor = 'main'] = address.split('#');
-      return kind !== 'exercise' && !idsOf(pages.get(page!)!).includes(anchor);
+      return page !== 'workbench.html' && !idsOf(pages.get(page!)!).includes(anchor);
     });
     expect(dead).toEqual([]);
   });
