@@ -41,7 +41,7 @@ describe('benchmark options', () => {
     [
       'an unknown row',
       ['--rows=list,clas'],
-      /Unknown row "clas". Rows: memory, workspace, class, workers/,
+      /Unknown row "clas". Rows: memory, workspace, class, week, workers/,
     ],
     ['an unknown exercise', ['--exercise=etcd/nothing'], /'etcd\/nothing' is invalid/],
     ['a non-numeric count', ['--learners=many'], /'many' is invalid. Expected a positive integer/],
