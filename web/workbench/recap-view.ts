@@ -11,7 +11,7 @@ import { worksInBrowser } from '../frame/site-steps.ts';
 import { Quiz } from '../reading/quiz.ts';
 import { fetchRecap } from './fetch-recap.ts';
 import { routeUrl } from './navigation.ts';
-import { findStartRoute } from './routes.ts';
+import { findContinueRoute } from './routes.ts';
 import type { Workbench } from './workbench.ts';
 
 /** Shows where the learner stopped, and today's questions. Its links skip them. */
@@ -34,7 +34,7 @@ export async function mountRecap(
     ({ html, lesson }) =>
       markup`${new Markup(html)}<p class="takeaway" hidden>${new Markup(takeaways[lesson]!)}</p>`,
   );
-  const start = routeUrl(findStartRoute(outline, before));
+  const start = routeUrl(findContinueRoute(outline, before));
   const section = markup`<h2>${recapWords.offer(due.length)}</h2>${asked}
 <p class="actions"><a class="button" href="${start}">${t('Continue')}</a></p>`;
   host.insertAdjacentHTML('beforeend', section.text);

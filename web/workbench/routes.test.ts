@@ -17,7 +17,7 @@ import {
 } from '../../learner/index.ts';
 import { recordGrading } from '../../learner/progress/exercise-progress.ts';
 import { describePassedOver } from '../frame/site-steps.ts';
-import { findNextRoute, findStartRoute, listRoutes } from './routes.ts';
+import { findContinueRoute, findNextRoute, findStartRoute, listRoutes } from './routes.ts';
 
 const { outline } = await readCourseOutline(courseRoot);
 const routes = listRoutes(outline);
@@ -57,6 +57,12 @@ it('resumes the exercise that was last edited until it passes, and not one that 
   expect(findStartRoute(outline, viewed).hash).toBe('start/warm-up');
   expect(findStartRoute(outline, setCurrent(viewed, 'etcd/lease')).hash).toBe('etcd/lease');
   expect(findStartRoute(outline, pass(viewed, 'etcd/lease')).hash).toBe('start/warm-up');
+});
+
+it('continues with the lesson that comes next, unless an exercise is being edited', () => {
+  const progress = pass(noProgress, 'start/warm-up');
+  expect(findContinueRoute(outline, progress).redirect).toBe('lessons/course/the-whole/');
+  expect(findContinueRoute(outline, setCurrent(progress, 'etcd/lease')).hash).toBe('etcd/lease');
 });
 
 it("passes over a checkpoint's task after three answers and says so, without skipping it", () => {

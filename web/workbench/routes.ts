@@ -72,14 +72,26 @@ export function listRoutes(outline: Outline): Route[] {
  * If that's on another page, it's the first open exercise.
  */
 export function findStartRoute(outline: Outline, progress: Progress): Route {
-  const current = progress.current && findItem(outline, progress.current);
-  if (current?.kind === 'exercise' && !isDone(current, progress) && !isSkipped(progress, current))
-    return toRoute(current);
-  const step = listSteps(outline, progress, worksInBrowser).find(
-    ({ kind }, index) =>
-      kind === 'exercise' || (index === 0 && kind !== 'lesson' && kind !== 'milestone'),
-  );
+  const step =
+    findEditedExercise(outline, progress) ??
+    listSteps(outline, progress, worksInBrowser).find(
+      ({ kind }, index) =>
+        kind === 'exercise' || (index === 0 && kind !== 'lesson' && kind !== 'milestone'),
+    );
   return step ? toRoute(step) : summary;
+}
+
+/** Like `findStartRoute`, but follows the next step to another page, such as a lesson. */
+export function findContinueRoute(outline: Outline, progress: Progress): Route {
+  const step =
+    findEditedExercise(outline, progress) ?? listSteps(outline, progress, worksInBrowser)[0];
+  return step ? toRoute(step) : summary;
+}
+
+function findEditedExercise(outline: Outline, progress: Progress): OutlineItem | undefined {
+  const current = progress.current && findItem(outline, progress.current);
+  if (current?.kind !== 'exercise') return undefined;
+  return isDone(current, progress) || isSkipped(progress, current) ? undefined : current;
 }
 
 /** Returns where Next leads. Only the summary of a finished course has nowhere to go. */

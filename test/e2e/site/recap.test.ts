@@ -63,4 +63,20 @@ describeInBrowsers((context) => {
     await visitor.reload();
     await visitor.waitFor('Run tests');
   });
+
+  it('Continue opens the lesson that the recap names', async () => {
+    const progress = JSON.stringify({
+      format: 'course/progress/v1',
+      skipped: {},
+      exercises: {
+        'start/warm-up': { firstPassedAt: Date.UTC(2027, 0, 7) },
+        'etcd/watch': { firstPassedAt: Date.UTC(2027, 0, 7) },
+      },
+    });
+    await storeProgress('continue', { ...files, '.course/progress.json': progress });
+    const visitor = await context.visit('continue', 'workbench.html');
+    await visitor.expectText('#page').toContain('Next: Cluster architecture');
+    await visitor.click('#page a', 'Continue');
+    await visitor.expectText('article h1').toContain('Cluster architecture');
+  });
 });
