@@ -36,6 +36,14 @@ it('shows the verdict at once, and then the symptom above the next step', async 
   expect(app.ports.calls.join()).not.toMatch(/start cluster|play scene/);
 });
 
+it('lines up the rows of a long symptom after its symbol', async () => {
+  const { app, scenes } = passFirstStep();
+  scenes[0]!.resolve(`${symptom} ${'word '.repeat(30)}end.`);
+  const rows = (await app.lastFrame()).split('\n');
+  const first = rows.findIndex((row) => row.includes('✗ The scene'));
+  expect(rows[first + 1]!.indexOf('word')).toBe(rows[first]!.indexOf('The scene'));
+});
+
 it('takes the symptom back as soon as the file is saved', async () => {
   const { app, scenes } = passFirstStep();
   scenes[0]!.resolve(symptom);

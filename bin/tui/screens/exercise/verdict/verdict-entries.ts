@@ -19,6 +19,7 @@ import {
   indentLines,
   type Line,
   line,
+  lineWidth,
   span,
   wrapLine,
 } from '../../../../../text/index.ts';
@@ -76,26 +77,45 @@ export function verdictEntries(
 const blankEntry: Fold = { id: null, lines: [[]] };
 
 function headerLines(record: ResultRecord, options: VerdictOptions): Line[] {
-  const { width, watchMode, symptom } = options;
+  const { width, watchMode } = options;
   const passed = record.status === 'passed';
   const next = getVerdictState(record) === 'waiting' ? nextText(record, options) : null;
   const texts = [
     ...(passed ? [span(t(sceneMessages.byWatchMode[watchMode].passMessage))] : []),
     ...(passed && options.milestone ? [span(options.milestone, 'pass', 'strong')] : []),
     ...listAdvice(record).map((text) => span(messages.advice(text), 'strong')),
-    ...(next && symptom
-      ? [span(t(sceneMessages.watchSymptom), 'accent'), span(`✗ ${symptom}`, 'fail')]
-      : []),
-    ...(next ? [span(next)] : []),
-    ...(next && !symptom && suggestsWatchingEarly(record, options)
-      ? [span(t(sceneMessages.watchSoFar), 'accent')]
-      : []),
+  ];
+  const body = [
+    ...texts.flatMap((text) => wrapLine([text], width - 2)),
+    ...(next ? nextStepLines(next, record, options) : []),
   ];
   return [
-    ...titleLines(record, options.steps).flatMap((title) => wrapLine(title, width)),
-    ...texts.flatMap((text) => indentLines(wrapLine([text], width - 2), '  ')),
+    ...titleLines(record, options.steps).flatMap((title) => wrapAfterSymbol(title, width)),
+    ...indentLines(body, '  '),
     ...(passed ? afterPassLines(options) : []),
   ];
+}
+
+/** Names the next step, after what goes wrong without it if that's known. */
+function nextStepLines(next: string, record: ResultRecord, options: VerdictOptions): Line[] {
+  const { symptom } = options;
+  const width = options.width - 2;
+  const nextLines = wrapLine(line(next), width);
+  if (symptom)
+    return [
+      ...wrapLine(line(t(sceneMessages.watchSymptom), 'accent'), width),
+      ...wrapAfterSymbol(line(`✗ ${symptom}`, 'fail'), width),
+      ...nextLines,
+    ];
+  if (!suggestsWatchingEarly(record, options)) return nextLines;
+  return [...nextLines, ...wrapLine(line(t(sceneMessages.watchSoFar), 'accent'), width)];
+}
+
+/** Wraps a line that starts with a symbol, so that its text lines up. */
+function wrapAfterSymbol(text: Line, width: number): Line[] {
+  if (lineWidth(text) <= width) return [text];
+  const [first, ...rest] = wrapLine(text, width - 2);
+  return [first!, ...indentLines(rest, '  ')];
 }
 
 /**
