@@ -22,6 +22,11 @@ function waitForPods({ tab }: Visitor, count: number): Promise<void> {
   return expect.poll(() => tab.evaluate(pods), pollOptions).toBe(count);
 }
 
+async function readBottom({ tab }: Visitor, selector: string): Promise<number> {
+  const bottom = `document.querySelector('${selector}').getBoundingClientRect().bottom`;
+  return Number(await tab.evaluate(bottom));
+}
+
 describeInBrowsers((context) => {
   async function watchWarmUp(path: string): Promise<Visitor> {
     const visitor = await context.visit(path, 'workbench.html');
@@ -62,10 +67,15 @@ describeInBrowsers((context) => {
           `symptom-${id.replace('/', '-')}`,
           `workbench.html#${id}`,
         );
+        await visitor.tab.resize(1280, 800);
         await visitor.waitFor('Not started');
         await visitor.paste(source);
         await visitor.expectText('.symptom').toContain(symptom);
         await visitor.expectText('.symptom + .next-step').toContain(`Step ${nextStep} of`);
+        const stepBottom = await readBottom(visitor, '.next-step');
+        expect(stepBottom).toBeLessThanOrEqual(await readBottom(visitor, '#verdict'));
+        const timeRows = "document.querySelector('.next-step small').getClientRects().length";
+        expect(await visitor.tab.evaluate(timeRows)).toBe(1);
         expect(await visitor.listA11yViolations()).toEqual([]);
         await visitor.insert('/* An edit */');
         await visitor.expectText('.symptom').toBe('');
@@ -74,12 +84,7 @@ describeInBrowsers((context) => {
 
   it("step 1 is on screen, and so is a scene's explanation above a failure", nightly, async () => {
     const visitor = await context.visit('fold', 'workbench.html#etcd/watch');
-    const bottomOf = async (selector: string) =>
-      Number(
-        await visitor.tab.evaluate(
-          `document.querySelector('${selector}').getBoundingClientRect().bottom`,
-        ),
-      );
+    const bottomOf = (selector: string) => readBottom(visitor, selector);
     await visitor.waitFor("You haven't written step 1");
     expect(await bottomOf('#brief [data-step] summary')).toBeLessThan(await bottomOf('#brief'));
 
