@@ -32,5 +32,5 @@ it("matches an archive that `hand-in` renamed to make room for someone else's", 
   );
   expect(code, out).toBe(0);
   const { learners } = JSON.parse((await run('class export --format json --out week')).out);
-  expect(learners.map(({ total }) => total)).toEqual([100, 100, 100]);
+  expect(learners.map(({ total }: { total: number }) => total)).toEqual([100, 100, 100]);
 });
