@@ -84,6 +84,8 @@ function readExerciseText(exercise: Exercise, wording: Wording | undefined): Exe
  */
 class LessonCache {
   private readonly lessons = new Map<string, Lesson>();
+  /** By language, since a lesson without a translation is in English. */
+  private readonly goals = new Map<string | undefined, ReturnType<typeof readGoals>>();
   private readLesson: typeof readLesson | undefined;
   glossary: Glossary | undefined;
 
@@ -108,9 +110,10 @@ class LessonCache {
       item.kind === 'lesson' ? [item.lesson] : [],
     );
     const header = findLesson(lessonHeaders, id);
-    const lesson = withSimulationTitles(
-      this.readLesson(header, this.glossary!, readGoals(courseRoot, header.wording?.language)),
+    const goals = this.goals.getOrInsertComputed(header.wording?.language, (language) =>
+      readGoals(courseRoot, language),
     );
+    const lesson = withSimulationTitles(this.readLesson(header, this.glossary!, goals));
     this.lessons.set(id, lesson);
     return lesson;
   }
