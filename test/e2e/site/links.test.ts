@@ -13,6 +13,7 @@ const ids = [
   ...listLessonSimulations(courseRoot),
   ...challenges,
   getStoryOwner(courseRoot),
+  { id: 'summary' },
 ].map(({ id }) => id);
 
 function isValidLink(address: URL): boolean {

@@ -36,7 +36,7 @@ describeInBrowsers((context) => {
     const wait = 'run until a role changes';
     await click(visitor, 'challenge 2: longest log', wait, 'Undo', 'show a hint');
     expect(await read(visitor, 'challenge')).toMatch(/^Challenge 2: .* Hint 1: /);
-    await click(visitor, 'Reset');
+    await click(visitor, 'Start over');
     expect(await readNarration(visitor)).toHaveLength(2);
     await visitor.tab.evaluate(`${query('.simulation-folded')}.open = true`);
     const propose = (value: string) => `propose "${value}" to node 1`;
