@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { builtFile } from '../bundle/built-file.ts';
 import { hashText } from '../bundle/hash.ts';
+import { projectDir } from '../solution/project-paths.ts';
 
 /** The goal `concierge`, as an exercise that a class can assign. */
 export const finalProject = {
   id: 'concierge',
   /** Its directory in a workspace, and the one next to an assignment that has the packages. */
-  folder: 'concierge',
+  folder: projectDir,
   title: 'The final project',
   /** Each stage is a group with one test, which only runs if the earlier ones pass. */
   points: { 'It works': 40, 'It survives': 30, 'It shares the cluster': 30 },

@@ -24,7 +24,7 @@ interface PaneOptions {
   readonly isWatching: boolean;
   /** Returns the current text of the exercise's file. */
   readonly readSource: () => string;
-  /** Is called when `getSymptom` has news. */
+  /** Called when the result of `getSymptom` changes. */
   readonly onSymptom: () => void;
   readonly signal: AbortSignal;
 }
