@@ -184,7 +184,7 @@ describeInBrowsers((context) => {
     await second.click('#notice button', 'Use it here');
     await second.expectText('.cm-content').toContain('/*mine*/');
     await first.waitFor('open in another tab');
-    await first.tab.evaluate("document.querySelector('#notice button').click()");
+    await first.leaveWith("document.querySelector('#notice button').click()");
     await first.expectText('.cm-content').toContain('/*mine*/');
     await second.waitFor('open in another tab');
 

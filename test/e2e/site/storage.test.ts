@@ -148,10 +148,10 @@ describeInBrowsers((context) => {
     await visitor.openWarmUp();
     await visitor.insertBeforeReturn('/* first */');
     // One script does both, so that the autosave can't come between them.
-    await visitor.tab.evaluate(`void (
+    await visitor.leaveWith(`
       document.execCommand('insertText', false, '/* last */'),
       document.querySelector('nav a[href*="search"]').click()
-    )`);
+    `);
     await visitor.waitFor('Search the lessons, the exercises');
     await visitor.click('nav a', 'Workbench');
     await visitor.waitFor('/* first *//* last */');

@@ -46,6 +46,14 @@ export class Visitor {
     await this.tab.goTo(this.address);
   }
 
+  /**
+   * Runs a script that leaves the page, such as `history.back()`. The browser may replace the page
+   * before it replies, and then reports an error, so the caller has to check where it arrives.
+   */
+  async leaveWith(script: string): Promise<void> {
+    await this.tab.evaluate(`void (${script})`).catch(() => {});
+  }
+
   /** Waits until the page would let the learner leave without a warning about unsaved work. */
   waitUntilSaved(): Promise<void> {
     const canLeave = "dispatchEvent(new Event('beforeunload', { cancelable: true }))";

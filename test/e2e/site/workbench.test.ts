@@ -32,7 +32,7 @@ describeInBrowsers((context) => {
     await visitor.expectText('dialog[open]').toMatch(/Reference solution.*function chooseNode/s);
     for (const key of ['Escape', 'F4', 'Enter']) await visitor.tab.press(key);
     await poll(visitor, 'location.pathname').toBe('/pass/lessons/course/the-whole/');
-    await visitor.tab.evaluate('history.back()');
+    await visitor.leaveWith('history.back()');
     await visitor.expectText('#headline').toMatch('Passed 100 of 100');
   });
 
@@ -139,7 +139,7 @@ describeInBrowsers((context) => {
     await visitor.waitFor('Run tests');
     await tab.evaluate('history.forward()');
     await poll(visitor, 'document.title').toMatch('Simulation: ');
-    await tab.evaluate('void (window.isOld = true, location.reload())');
+    await visitor.leaveWith('window.isOld = true, location.reload()');
     await poll(visitor, '!window.isOld && document.title').toMatch('Simulation: ');
   });
 
@@ -156,7 +156,7 @@ describeInBrowsers((context) => {
     await poll(visitor, 'location.hash').toBe('#scheduler/node-resources-fit');
     await visitor.tab.evaluate("location.hash = 'start/warm-up'");
     await visitor.expectText('#headline').toContain('Passed 100 of 100');
-    await visitor.tab.evaluate("location.hash = 'lesson/scheduler/resources'");
+    await visitor.leaveWith("location.hash = 'lesson/scheduler/resources'");
     await poll(visitor, 'location.pathname').toBe('/stored/lessons/scheduler/resources/');
     await visitor.waitFor(/Question 1 of .*Correct\..*Question 2/is);
   });

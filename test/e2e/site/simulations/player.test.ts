@@ -51,7 +51,7 @@ describeInBrowsers((context) => {
     expect(await read(visitor, 'now')).toContain('This is where the safeguard stops your attack.');
     await click(visitor, 'challenge 3: forget votes');
     expect(await read(visitor, 'challenge')).toMatch(/^Challenge 3: /);
-    await visitor.tab.evaluate("void (location.href = '../../../')");
+    await visitor.leaveWith("location.href = '../../../'");
     await poll(
       visitor,
       "document.querySelector('[data-challenge][data-done]')?.dataset.challenge",
