@@ -62,8 +62,8 @@ export const stories: Readonly<Record<string, string>> = {
   "a student uploads another team's archive, and then her own team's": `
     ${five}; upload ada 4 signed dee, eve; grade; expect ? ? ? ? ?
     grade ada.zip=named; expect 0 0 0 4 4
-    upload ada 10 signed ada; grade; expect ? ? ? ? ?; grade ada.zip=Red; expect 10 10 10 4 4
-    upload ada 9; grade; expect 10 10 10 4 4`,
+    upload ada 9 signed ada; grade; expect ? ? ? ? ?; grade ada.zip=Red; expect 9 9 9 4 4
+    upload ada 10; grade; expect 10 10 10 4 4`,
 
   // The roster is corrected
   'a student joins a marked team': `

@@ -178,7 +178,7 @@ export class Teacher {
     if (await this.#rescalePoints(week, text)) return [];
     if (text.includes('--groups teams')) return ['--groups', 'teams'];
     // No one changes teams within a week, but a renamed member can look like a newcomer.
-    if (text.includes('authors=roster')) return ['--answer', 'authors=roster'];
+    if (text.includes('Who gets the points')) return ['--answer', 'authors=roster'];
     const patient = this.students.find(({ hasDoctorsNote }) => hasDoctorsNote)!;
     if (text.includes('Notes=ignore')) await this.extend(week, patient, sickDays);
     if (text.includes('Download the submissions again')) return [this.#fetch(week)];
