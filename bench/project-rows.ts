@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { getProjectDir } from '../cluster/goals/concierge/project.ts';
 import { getThrowawayCluster } from '../cluster/index.ts';
-import { finalProject, gradeProject } from '../grader/index.ts';
+import { gradeProject, projectDir } from '../grader/index.ts';
 import { writeController } from '../test/e2e/concierge/project.ts';
 import { median, runSync, timeRuns } from './measure.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
@@ -28,7 +28,7 @@ export async function* benchProject(course: string, folder: string): AsyncGenera
 
 /** Measures how long a class waits for one correct project, which runs in a sandbox. */
 export async function* benchClassProject(folder: string): AsyncGenerator<Row> {
-  const packagesDir = writeController(join(folder, finalProject.folder));
+  const packagesDir = writeController(join(folder, projectDir));
   const names = ['run', 'controller.ts', 'package.json'];
   const files = new Map(names.map((name) => [name, readFileSync(join(packagesDir, name))]));
   yield await measure('final project in a class', async () => {

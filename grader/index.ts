@@ -15,7 +15,7 @@ export { kitModule, kitTypes } from './kit-types.ts';
 export * from './lazy.ts';
 export { MachineFault } from './machine-fault.ts';
 export { maxFileBytes, maxLoadedBytes } from './max-file-size.ts';
-export { finalProject, getProjectHash } from './project/final-project.ts';
+export { getProjectHash, projectGrading } from './project/final-project.ts';
 export type { ProjectRequest, ProjectResult } from './project/grade-project.ts';
 export type { ProjectHold } from './project/hold.ts';
 export {

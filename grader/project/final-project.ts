@@ -1,14 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { builtFile } from '../bundle/built-file.ts';
 import { hashText } from '../bundle/hash.ts';
-import { projectDir } from '../solution/project-paths.ts';
 
-/** The goal `concierge`, as an exercise that a class can assign. */
-export const finalProject = {
-  id: 'concierge',
-  /** Its directory in a workspace, and the one next to an assignment that has the packages. */
-  folder: projectDir,
-  title: 'The final project',
+/** How a class grades the final project. */
+export const projectGrading = {
   /** Each stage is a group with one test, which only runs if the earlier ones pass. */
   points: { 'It works': 40, 'It survives': 30, 'It shares the cluster': 30 },
   /** These come from the teacher's directory, never from a student's. */
@@ -24,7 +19,7 @@ let judgeHash: string | undefined;
 /** Returns a hash that changes whenever the same project could get another result. */
 export function getProjectHash(): string {
   judgeHash ??= hashText(
-    readFileSync(getJudgeProgram(), 'utf8') + JSON.stringify(finalProject.points),
+    readFileSync(getJudgeProgram(), 'utf8') + JSON.stringify(projectGrading.points),
   );
   return judgeHash;
 }

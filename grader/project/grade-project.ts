@@ -1,10 +1,12 @@
+import { finalProject } from '../../exercises/index.ts';
 import { escapeControlChars } from '../../text/index.ts';
 import { hashText } from '../bundle/hash.ts';
 import { courseVersion } from '../course-version.ts';
 import { getSandboxReport, suggestIsolation } from '../sandbox/strength.ts';
+import { projectDir } from '../solution/project-paths.ts';
 import type { ResultRecord, TestResult } from '../verdict/record.ts';
 import { computeGroupPoints } from '../verdict/rules/group-points.ts';
-import { finalProject, getProjectHash } from './final-project.ts';
+import { getProjectHash, projectGrading } from './final-project.ts';
 import { type ProjectHold, toHold } from './hold.ts';
 import { type JudgeOptions, runJudge } from './judge-process.ts';
 import { type ProjectFiles, type ProjectLimits, projectLimits, type Verdict } from './protocol.ts';
@@ -55,7 +57,7 @@ export async function gradeProject(request: ProjectRequest): Promise<ProjectResu
 }
 
 function isInPackages(path: string): boolean {
-  return finalProject.packageFolders.some((folder) => folder === path.split('/')[0]);
+  return projectGrading.packageFolders.some((folder) => folder === path.split('/')[0]);
 }
 
 async function findVerdict(options: JudgeOptions): Promise<Verdict> {
@@ -67,7 +69,7 @@ async function findVerdict(options: JudgeOptions): Promise<Verdict> {
 }
 
 function listTests(passedStages: number, failure: string | undefined): TestResult[] {
-  return Object.keys(finalProject.points).map((group, stage) => {
+  return Object.keys(projectGrading.points).map((group, stage) => {
     const name = `passes the trials of stage ${stage + 1}`;
     const hasFailed = stage === passedStages && failure !== undefined;
     return {
@@ -92,13 +94,13 @@ function createRecord(
   hold: ProjectHold | undefined,
   durationMs: number,
 ): ResultRecord {
-  const groups = computeGroupPoints(finalProject.points, tests);
+  const groups = computeGroupPoints(projectGrading.points, tests);
   const hashes = Array.from(files, ([path, content]) => `${hashText(content)} ${path}`);
   const hasPassed = tests.every(({ status }) => status === 'passed');
   return {
     format: 'course/result/v1',
-    exercise: finalProject.id,
-    submission: { file: finalProject.folder, hash: hashText(hashes.sort().join('\0')) },
+    exercise: finalProject.goal,
+    submission: { file: projectDir, hash: hashText(hashes.sort().join('\0')) },
     suite: { hash: getProjectHash() },
     course: { version: courseVersion },
     sandbox: getSandboxReport().strength,

@@ -1,15 +1,10 @@
 // To a class, the final project is one more exercise, with a group of tests for each stage.
 import { dirname, join, resolve } from 'node:path';
 import { type Exercise, finalProject, publicFiles, secretFiles } from '../../../exercises/index.ts';
-import {
-  courseRoot,
-  finalProject as judged,
-  projectDir,
-  projectEntry,
-} from '../../../grader/index.ts';
+import { courseRoot, projectDir, projectEntry, projectGrading } from '../../../grader/index.ts';
 
 const goalDir = join(courseRoot, 'cluster', 'goals', finalProject.goal);
-const { points } = judged;
+const { points } = projectGrading;
 
 /** It isn't in the catalog, so it only counts in an assignment that lists it. */
 export const projectExercise: Exercise = {

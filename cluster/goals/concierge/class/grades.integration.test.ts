@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { courseRoot, finalProject, parseResultRecord } from '../../../../grader/index.ts';
+import { courseRoot, parseResultRecord, projectGrading } from '../../../../grader/index.ts';
 import { createTempDir } from '../../../../test/support/create-temp-dir.ts';
 import { nightly } from '../../../../test/support/nightly.ts';
 import { readOriginal } from '../project.ts';
@@ -15,7 +15,7 @@ function failAt(key: string): Record<string, string> {
 
 it('has a group for each stage, with its title in the README', () => {
   const titles = readOriginal('README.md').matchAll(/^\| \d\. (.+?) \|/gm);
-  expect(Object.keys(finalProject.points)).toEqual(Array.from(titles, ([, title]) => title));
+  expect(Object.keys(projectGrading.points)).toEqual(Array.from(titles, ([, title]) => title));
 });
 
 describe.runIf(canGrade)('gradeProject', () => {
