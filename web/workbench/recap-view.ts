@@ -28,14 +28,15 @@ export async function mountRecap(
   progress.savePlace(before.place);
 
   const { questions, takeaways, due } = await fetchRecap(outline, before);
-  if (signal.aborted || due.length === 0) return;
-  progress.saveReviewShown(due);
+  if (signal.aborted) return;
+  if (due.length > 0) progress.saveReviewShown(due);
   const asked = due.map(
     ({ html, lesson }) =>
       markup`${new Markup(html)}<p class="takeaway" hidden>${new Markup(takeaways[lesson]!)}</p>`,
   );
   const start = routeUrl(findContinueRoute(outline, before));
-  const section = markup`<h2>${recapWords.offer(due.length)}</h2>${asked}
+  const heading = due.length > 0 && markup`<h2>${recapWords.offer(due.length)}</h2>`;
+  const section = markup`${heading}${asked}
 <p class="actions"><a class="button" href="${start}">${t('Continue')}</a></p>`;
   host.insertAdjacentHTML('beforeend', section.text);
 

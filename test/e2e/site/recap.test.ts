@@ -64,6 +64,12 @@ describeInBrowsers((context) => {
     await visitor.waitFor('Run tests');
   });
 
+  it('offers to continue even if no question is due', async () => {
+    const visitor = await context.visit('nothing-due', 'workbench.html#recap');
+    await visitor.click('#page a', 'Continue');
+    await visitor.openWarmUp();
+  });
+
   it('Continue opens the lesson that the recap names', async () => {
     const progress = JSON.stringify({
       format: 'course/progress/v1',
