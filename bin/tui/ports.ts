@@ -184,6 +184,6 @@ export interface Ports extends SharedPorts {
   readonly debugger: DebuggerPort;
   /** The id of an exercise to open instead of the last session's screens. */
   readonly firstExercise?: string | undefined;
-  /** The lessons that the recap may ask about. They're read first, to see if anything is due. */
+  /** The lessons that today's recap may ask about. The first frame needs them. */
   readonly recapLessons?: readonly Lesson[] | undefined;
 }

@@ -13,7 +13,6 @@ import {
   createWorkspacePort,
   findExercise,
   LearnerContext,
-  listRecapExercises,
   systemClock,
 } from '../../../presenter/index.ts';
 import { activateLanguage, getActiveLanguage, getCurrentLanguage } from '../../choose-language.ts';
@@ -30,6 +29,7 @@ import { getClusterReminder, printExitSummary } from './exit-summary.ts';
 import { createGoalPort } from './goal-port.ts';
 import { createLanguagePort } from './language-port.ts';
 import { createLogPort } from './log-port.ts';
+import { listRecapLessons } from './recap-index.ts';
 
 /** Runs the terminal UI, and prints the last verdict to the normal screen when it exits. */
 export async function launchUi(flag: string | undefined, id?: string): Promise<ExitCode> {
@@ -88,8 +88,7 @@ export async function openLearnerContext(flag: string | undefined): Promise<Lear
 
 /** Leaves out a lesson that can't be read. Its error is reported if the learner opens it. */
 async function readRecapLessons(content: ContentPort, progress: Progress): Promise<Lesson[]> {
-  const exercises = listRecapExercises(content.outline(), progress, systemClock.now());
-  const ids = [...new Set(exercises.map(({ exercise }) => exercise.lesson))];
+  const ids = listRecapLessons(content.outline(), progress, systemClock.now());
   const results = await Promise.allSettled(ids.map(async (id) => content.lesson(id)));
   return results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
 }
