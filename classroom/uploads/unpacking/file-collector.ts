@@ -1,9 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { projectDir, toolFolders } from '../../../grader/index.ts';
-import { decodeText, escapeControlChars } from '../../../text/index.ts';
+import { escapeControlChars } from '../../../text/index.ts';
 import { isAssignmentText } from '../../inputs/assignment/assignment.ts';
-import { parseDateTime } from '../../inputs/assignment/parse-date-time.ts';
 import {
   classifyPath,
   isInIgnoredFolder,
@@ -12,27 +11,20 @@ import {
 } from './classify-path.ts';
 import type { CommitHistory } from './commit-history.ts';
 import { getFileKind } from './entry.ts';
-import { parseGoalReport, removeGoalReport } from './goal-report.ts';
+import { removeGoalReport } from './goal-report.ts';
 import { intakeLimits } from './intake-limits.ts';
 import { IntakeProblem } from './intake-problem.ts';
 import { Inventory } from './inventory.ts';
 import { OverlookedFiles } from './overlooked-files.ts';
 import { isBinary } from './project-files.ts';
 import type { ProjectLocator, ProjectPlace } from './project-locator.ts';
-import { parseRecordedScores } from './recorded-scores.ts';
+import { recordHandIn } from './record-hand-in.ts';
 import { toSideFile } from './search-code-pages.ts';
 import { containsCode, isIrrelevantPath } from './side-file.ts';
-import {
-  findCreatedText,
-  handInFileName,
-  hasRememberedSignature,
-  parseAssignmentTitle,
-  parseSignature,
-} from './signature.ts';
+import { handInFileName } from './signature.ts';
 import type { SourcedTime } from './sourced-time.ts';
 
 const maxRemarkLength = 300;
-const maxNames = 50;
 /** Sakai adds these files to every submission. */
 const platformTexts = /(?:^|\/)(?:comments\.txt|feedbackText\.html|[^/]*_submissionText\.html)$/;
 
@@ -53,8 +45,8 @@ export interface NestedArchive {
  * apply before anything is unpacked.
  *
  * TypeScript files and those of a final project are held in memory, and nested archives are saved
- * for later. Other files are only listed by name, or kept as "side files": text that isn't graded but might mention
- * something such as an extension.
+ * for later. Other files are only listed by name, or kept as "side files": text that isn't graded
+ * but might mention something such as an extension.
  */
 export class FileCollector {
   readonly inventory: Inventory = new Inventory();
@@ -139,7 +131,7 @@ export class FileCollector {
       // that many files suggests a folder of data.
       const shouldInspect =
         bytes <= intakeLimits.fileBytes &&
-        (this.inventory.notes.length < maxNames || name.endsWith(handInFileName));
+        (this.inventory.notes.length < intakeLimits.names || name.endsWith(handInFileName));
       return shouldInspect
         ? classification.inspect
         : (this.recordName(name, bytes) ?? this.offerSideFile(name, bytes));
@@ -238,38 +230,11 @@ export class FileCollector {
   private inspect(path: string, content: Buffer, time: SourcedTime | null): void {
     let text = content.toString('latin1');
     if (path.split('/').at(-1) === handInFileName) {
-      this.recordHandIn(path, content, time);
+      recordHandIn(this.inventory, path, content, time);
       text = removeGoalReport(text);
     }
     if (containsCode(text)) this.skip(path, /^```/m.test(text) ? fenceAdvice : nameAdvice);
     else this.recordName(path, content.length);
-  }
-
-  private recordHandIn(path: string, content: Buffer, time: SourcedTime | null): void {
-    const { goalReports, scoresByFolder, titlesByFolder, handIns } = this.inventory;
-    const from = parseSignature(content);
-    if (from) this.recordSignature(from, hasRememberedSignature(content));
-    const report = parseGoalReport(content.toString('latin1'));
-    if (report && goalReports.length < intakeLimits.archives) goalReports.push({ ...report, from });
-    const folder = path.slice(0, -handInFileName.length);
-    if (scoresByFolder.size < maxNames)
-      scoresByFolder.set(folder, parseRecordedScores(decodeText(content)));
-    const title = parseAssignmentTitle(content);
-    if (title && scoresByFolder.has(folder)) titlesByFolder.set(folder, title);
-    try {
-      handIns.set(path, parseDateTime(findCreatedText(content) ?? '', path));
-    } catch {
-      // The note is in another language, or its zone is ambiguous.
-      if (time?.source === 'archive') handIns.set(path, time.ms);
-    }
-  }
-
-  private recordSignature(from: string, isRemembered: boolean): void {
-    const { signatures, rememberedSignatures } = this.inventory;
-    if (!isRemembered) rememberedSignatures.delete(from);
-    if (signatures.has(from) || signatures.size >= maxNames) return;
-    signatures.add(from);
-    if (isRemembered) rememberedSignatures.add(from);
   }
 
   private recordName(
@@ -283,7 +248,7 @@ export class FileCollector {
     const parts = name.split('/');
     const end = parts.findIndex((part) => toolFolders.has(part)) + 1;
     const listed = end > 0 ? parts.slice(0, end).join('/') : name;
-    if (names.length < maxNames && !isEmptyPlatformFile && !names.includes(listed))
+    if (names.length < intakeLimits.names && !isEmptyPlatformFile && !names.includes(listed))
       names.push(listed);
     return null;
   }
@@ -294,7 +259,7 @@ export class FileCollector {
       bytes === 0 ||
       isIrrelevantPath(name) ||
       name.endsWith('/') ||
-      this.inventory.sideFiles.length >= maxNames
+      this.inventory.sideFiles.length >= intakeLimits.names
     )
       return null;
     if (getFileKind(name) !== 'unknown' || this.sideFileBytes + bytes > intakeLimits.fileBytes) {
@@ -307,7 +272,8 @@ export class FileCollector {
 
   private addSideFile(name: string, content: Buffer): void {
     const { sideFiles } = this.inventory;
-    if (content.length === 0 || isIrrelevantPath(name) || sideFiles.length >= maxNames) return;
+    if (content.length === 0 || isIrrelevantPath(name) || sideFiles.length >= intakeLimits.names)
+      return;
     const isTooLarge = this.sideFileBytes + content.length > intakeLimits.fileBytes;
     const file = isTooLarge ? { name, text: null } : toSideFile(name, content);
     if (file.text !== null && isAssignmentText(file.text)) return;

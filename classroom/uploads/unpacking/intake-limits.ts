@@ -29,4 +29,6 @@ export const intakeLimits = {
   listBytes: 4 * 1024 * 1024,
   /** The number of messages about skipped files that are kept per submission. */
   remarks: 50,
+  /** The length of each list of names or texts that's kept per submission. */
+  names: 50,
 } as const;
