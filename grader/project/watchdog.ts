@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, statfsSync } from 'node:fs';
-import { listDescendants } from '../sandbox/process-tree.ts';
+import { listDescendants, readStat } from '../sandbox/process-tree.ts';
 import { type ProjectLimits, writableLink } from './protocol.ts';
 
 const sampleIntervalMs = 100;
@@ -53,12 +53,13 @@ interface ProcessStatus {
 
 function readProcess(pid: number): ProcessStatus {
   const status = readLiveStatus(pid);
+  const { cpuMs = 0, childrenCpuMs = 0 } = readStat(pid) ?? {};
   // The page tables count, because reading untouched memory makes them grow without limit.
   const sizes = status.matchAll(/^(?:RssAnon|VmSwap|VmPTE):\s+(\d+) kB/gm);
   return {
     pid,
     memoryMiB: sizes.reduce((sum, [, kib]) => sum + Number(kib) / 1024, 0),
-    cpuSeconds: readCpuSeconds(pid),
+    cpuSeconds: (cpuMs + childrenCpuMs) / 1000,
     isStopped: /^State:\s+T/m.test(status),
     isInit: /^NSpid:.*\d\t1$/m.test(status),
   };
@@ -69,12 +70,6 @@ function readLiveStatus(pid: number): string {
   const threads = ifStillThere(() => readdirSync(`/proc/${pid}/task`)) ?? [];
   const statuses = threads.values().map((id) => readProcFile(pid, `task/${id}/status`));
   return statuses.find((status) => /^VmPTE:/m.test(status)) ?? '';
-}
-
-function readCpuSeconds(pid: number): number {
-  const stat = readProcFile(pid, 'stat');
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return fields.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks) / 100, 0);
 }
 
 function countSockets(pid: number): number {

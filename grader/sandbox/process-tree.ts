@@ -80,9 +80,12 @@ interface Stat {
   readonly state: string;
   readonly parent: number;
   readonly cpuMs: number;
+  /** The CPU time of its children that have exited. */
+  readonly childrenCpuMs: number;
 }
 
-function readStat(pid: number): Stat | null {
+/** Returns null if there's no /proc, or the process has exited. */
+export function readStat(pid: number): Stat | null {
   return parseStat(`/proc/${pid}/stat`);
 }
 
@@ -97,8 +100,14 @@ function parseStat(path: string): Stat | null {
     const name = text.slice(text.indexOf('(') + 1, end);
     const fields = text.slice(end + 2).split(' ');
     const [state, parent] = fields;
-    const ticks = Number(fields[11]) + Number(fields[12]);
-    return { name, state: state!, parent: Number(parent), cpuMs: ticks * tickMs };
+    const sumMs = (user: number) => (Number(fields[user]) + Number(fields[user + 1])) * tickMs;
+    return {
+      name,
+      state: state!,
+      parent: Number(parent),
+      cpuMs: sumMs(11),
+      childrenCpuMs: sumMs(13),
+    };
   } catch {
     return null;
   }
