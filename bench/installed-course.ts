@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findOnPath } from '../grader/sandbox/host.ts';
-import { parseNpmPackOutput } from '../test/support/npm-pack.ts';
+import { parseNpmPackOutput } from '../test/support/parse-npm-pack-output.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
 
 const npmFlags = ['--ignore-scripts', '--no-audit', '--no-fund', '--prefer-offline'];

@@ -6,20 +6,6 @@ import '../../grader/bundle/built-file.ts';
 import { courseRoot } from '../../grader/course-root.ts';
 import { createOncePerRun } from './once-per-run.ts';
 
-/** The result of `npm pack` for one package. */
-export interface NpmPackResult {
-  readonly filename: string;
-  readonly files: readonly { readonly path: string }[];
-}
-
-/**
- * Parses `npm pack --json` output, which is an array up to npm 11 and an object keyed by package
- * name from npm 12.
- */
-export function parseNpmPackOutput(text: string): [NpmPackResult] {
-  return Object.values(JSON.parse(text)) as [NpmPackResult];
-}
-
 /** Returns the path of the course's tarball, which is only packed once in a run. */
 export async function packCourse(): Promise<string> {
   const dir = await createOncePerRun('package', async (destination) => {

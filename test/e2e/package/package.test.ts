@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 // Imported to ensure a fresh build.
 import '../../../grader/bundle/built-file.ts';
-import { parseNpmPackOutput } from '../../support/npm-pack.ts';
 import { belongsInPackage } from '../../support/package-files.ts';
+import { parseNpmPackOutput } from '../../support/parse-npm-pack-output.ts';
 
 const root = join(import.meta.dirname, '../../..');
 
