@@ -29,9 +29,6 @@ all kinds:
   - why: The course names the paths and media types that it has, where the real server has only a code.
     subject: ^requests$
     real: '^(404 404 page|406 NotAcceptable 406|415 UnsupportedMediaType 415)'
-  - why: The learner's registry has one message for each conflict. The real one shows its key in etcd.
-    kind: message
-    real: 'StorageError: invalid object'
   - why: A version that is no number is refused as a wrong option, for lists and watches alike.
     request: ^list with a wrong version$
     kind: code
@@ -41,9 +38,6 @@ all kinds:
   - why: The learner's registry sets the generation of a new object, whatever was sent.
     subject: ^metadata$
     request: ^a (negative )?generation$
-  - why: A manager owns the fields that it sent, but not their defaults.
-    request: ^apply against another manager$
-    kind: taken
   - why: Only the option orphanDependents, deprecated since 1.7, makes the real server answer 202.
     real: ^202$
   - why: A field that stands twice in a patch counts once, without a warning.
