@@ -28,7 +28,10 @@ const releases = [
   '0.11.0',
   '0.12.0',
   '0.13.0',
+  '0.14.0',
 ];
+/** The releases whose classes have today's schema. */
+const unmigrated = ['0.13.0', '0.14.0'];
 const pagePattern = /\/week\/(\.revision$|index\.html$|feedback\/)/;
 const regrade = 'grade in --roster roster.csv --assignment week.json --sandbox auto --out week';
 
@@ -118,7 +121,7 @@ async function restoreWeek(release: string, kind: string) {
         .filter((entry) => entry.isFile() && entry.name !== 'changes-preview.txt')
         .map((entry) => join(entry.parentPath, entry.name))
         // A class that needs no migration gets its pages from whichever build opens it.
-        .filter((path) => release !== releases.at(-1) || !pagePattern.test(path))
+        .filter((path) => !unmigrated.includes(release) || !pagePattern.test(path))
         .map((path) => [path, hashBytes(readFileSync(path))]);
       if (!address) return { files };
       const schemas = ['course', `class_${location.class}`];
@@ -169,10 +172,10 @@ describe.each(['sqlite', 'postgres'])('a class in %s', (kind) => {
       },
     );
 
-    // No release stored these files, so it's as if they had been in the upload all along.
+    // No release before 0.14.0 stored these files, so it's as if they had been in the upload all along.
     it(
       'is regraded the same if an upload has a final project',
-      nightlyUnless(kind === 'sqlite' && release === releases.at(-1)),
+      nightlyUnless(kind === 'sqlite' && release === '0.13.0'),
       async () => {
         const regradeWith = async (files: Record<string, string>) => {
           const week = await restoreWeek(release, kind);

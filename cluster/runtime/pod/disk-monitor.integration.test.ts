@@ -32,15 +32,16 @@ const canMount = spawnSync('unshare', ['--mount', 'true']).status === 0;
 if (!canMount) reportSkipped('Pods on a small disk, which only root can mount.');
 
 /** Runs the Pods on a disk of their own, which by default is low on space from the start. */
-async function runOnDisk(isolated: boolean, pods: ScriptedPod[], sizeMiB = 400) {
+async function runOnDisk(isolated: boolean, pods: ScriptedPod[], sizeMiB = 400, evictions = '{}') {
   const folder = createTempDir('small-disk-');
   chmodSync(folder, 0o755);
-  const script = `mount -n -t tmpfs -o size=${sizeMiB}m small "$TMPDIR" && exec "$@"`;
+  const script = `mount -n -t tmpfs -o size=${sizeMiB}m small "$TMPDIR" &&
+    printf %s "$EVICTIONS" > "$TMPDIR/evictions.json" && exec "$@"`;
   const command = [process.execPath, program, String(isolated), JSON.stringify(pods)];
   const { stdout } = await promisify(execFile)(
     'unshare',
     ['--mount', 'sh', '-c', script, 'sh', ...command],
-    { env: { ...process.env, TMPDIR: folder } },
+    { env: { ...process.env, TMPDIR: folder, EVICTIONS: evictions } },
   );
   return JSON.parse(stdout) as DiskReport;
 }
@@ -70,6 +71,13 @@ describe.skipIf(!canMount)('on a small disk', () => {
       const writer = { script: write(35, '> data/part-$i') };
       const { outcomes } = await runOnDisk(isolated, [writer, { ...writer, isAfterRestart: true }]);
       expect(outcomes).toEqual([evicted, expect.stringContaining('DiskPressure')]);
+    });
+
+    it('holds the replacement of a Pod that 0.14.0 evicted', async () => {
+      const evictions = JSON.stringify({ '["app","busybox",["sh","-c","true"],null]': 10485760 });
+      const pods = [{ script: 'true' }, { script: 'exit 0' }];
+      const { outcomes } = await runOnDisk(isolated, pods, 400, evictions);
+      expect(outcomes).toEqual([expect.stringContaining('DiskPressure'), 0]);
     });
 
     it('starts the replacement once the files are deleted, even if space is still low', async () => {

@@ -2,7 +2,7 @@
 // inputs, its weeks without their pages, and what that release exported as grades.json or term.json.
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { withClass } from '../../../bin/commands/class/change-class.ts';
 import { runCourseInProcess } from '../../../bin/testing/run-course-in-process.ts';
 import { getWorkView } from '../../../classroom/commands/marking/marking-view.ts';
@@ -87,4 +87,34 @@ it('grades the hand-ins of earlier releases without a warning', nightly, async (
   expect(output).not.toMatch(/recorded|version/);
   expect(listTotals(await week.exportGrades())).toEqual([10, 10, 10, 10]);
   expect(await week.run('attempt ba41c135 --out week')).toContain('course version 0.1.0.');
+});
+
+// Ada's project passed one stage, and Ben's failure didn't repeat. The teacher ignored guest.zip, and
+// added a copy that Ada had emailed.
+describe('a class with the final projects of 0.14.0', () => {
+  it('keeps its points and its hold', async () => {
+    const week = restore('classes/0.14.0');
+    const grades = await week.exportGrades();
+    expect(grades).toMatchObject(week.readJson('grades.json'));
+    expect(listTotals(grades)).toEqual([20, null]);
+    const work = await withClass(join(week.dir, 'week'), (course) =>
+      getWorkView(course, 'ben', 'concierge'),
+    );
+    expect(work.isDecided).toBe(false);
+    expect(work.failures[0]!.text).toContain('`spec`');
+  });
+
+  it('finds the projects in the archives, and still ignores the same upload', async () => {
+    const week = restore('classes/0.14.0');
+    const output = await week.run(`${grade} --dry-run --out week`);
+    expect(output).toMatch(/ben\.zip, submitted .*\n +concierge: concierge\/run/);
+    expect(output).toMatch(/aren't submissions:\n +guest\.zip/);
+  });
+
+  it('keeps the name on emailed work', async () => {
+    const additions = await withClass(join(restore('classes/0.14.0').dir, 'week'), (course) =>
+      course.store.data.adjustments.list('additions'),
+    );
+    expect(additions).toMatchObject([{ work: { signatures: ['Ada Abel', 'email.zip'] } }]);
+  });
 });

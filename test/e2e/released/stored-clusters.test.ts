@@ -53,6 +53,23 @@ for (const { release, hasVolume, hasGpu } of [
     },
   );
 
+// The learner wrote a note in the Pod `scratch`, and restarted the cluster once.
+it('keeps the emptyDir and the restart counts of 0.14.0', async () => {
+  const workspace = new LiveWorkspace();
+  onTestFinished(() => workspace.remove());
+  stored.copy('clusters/0.14.0', new ClusterFolder(workspace.root).path);
+  await workspace.up();
+
+  const readNote = 'cat "$POD_FILES/data/note"';
+  await expect.poll(() => runInPod(workspace, 'scratch', readNote)).toBe('0.14.0');
+  await expect
+    .poll(async () => (await workspace.api.get(`${namespace}/pods/scratch`)).status)
+    .toMatchObject({
+      initContainerStatuses: [{ restartCount: 2 }],
+      containerStatuses: [{ restartCount: 2 }],
+    });
+});
+
 it('reads an etcd snapshot of fab300bd', async () => {
   const { kvs } = (await readSnapshotFile(readFileSync(stored.locate('snapshot.db'))))!;
   const note = kvs.find(({ key }) => key === '/registry/configmaps/default/note')!;

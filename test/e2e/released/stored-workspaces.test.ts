@@ -10,6 +10,7 @@ import { writeFiles } from '../../../classroom/testing/write-archives.ts';
 import { readConsent } from '../../../cluster/daemon/consent/stored-consent.ts';
 import { courseRoot, courseVersion } from '../../../grader/index.ts';
 import {
+  findLastReview,
   findWorkspace,
   getCheckpointStatus,
   openCourseProgress,
@@ -17,6 +18,7 @@ import {
   readCourseOutline,
 } from '../../../learner/index.ts';
 import { getMirrorDir, readLabel, writeLabel } from '../../../learner/mirror/mirror-store.ts';
+import { getCoreFinaleAt } from '../../../learner/progress/decisions.ts';
 import { workspaceFiles } from '../../../learner/workspace-files.ts';
 import { loadWorkspace } from '../../../web/storage/load/load-workspace.ts';
 import { listZip } from '../../../web/storage/load/sources.ts';
@@ -50,7 +52,7 @@ function restoreWorkspace(release: string) {
   };
 }
 
-const versions = ['0.9.0', '0.10.0', '0.11.0', '0.12.0', '0.13.0'];
+const versions = ['0.9.0', '0.10.0', '0.11.0', '0.12.0', '0.13.0', '0.14.0'];
 
 describe.each(['ee9ba68', 'e1bf4cbc', '0d69a0a9', 'bee4f7cd', 'ba41c135', ...versions])(
   'from %s,',
@@ -163,6 +165,14 @@ it("keeps a 0.13.0 learner's milestone and skipped lesson", async () => {
   stored.copy('progress/0.13.0.json', join(workspace.open().dir, '.course/progress.json'));
   const { nextStep } = JSON.parse((await workspace.run('list', '--json')).out);
   expect(nextStep).toEqual({ kind: 'lesson', id: 'controllers/garbage-collection' });
+});
+
+it("remembers when a 0.14.0 learner saw the core path's finale, and a question that they left", () => {
+  const workspace = restoreWorkspace('0.14.0').open();
+  stored.copy('progress/0.14.0.json', join(workspace.dir, '.course/progress.json'));
+  const progress = openCourseProgress(workspace, outline).read();
+  expect(getCoreFinaleAt(progress)).toBe(1799585808538);
+  expect(findLastReview(progress, Infinity)).toEqual({ shownAt: 1799585868538, isAnswered: false });
 });
 
 // The learner ran `cluster up --allow-unisolated`. The answer is named after the workspace's path.
