@@ -84,8 +84,8 @@ it('every reason for a disabled key is a full sentence', () => {
 /** A key that does the same thing on this many screens is listed once, as a shared key. */
 const minScreensToShare = 4;
 
-/** A screen with fewer keys of its own, such as a dialog, is left to its footer and `?`. */
-const minKeysToList = 8;
+/** Where learners spend their time. The other screens are left to their footers and `?`. */
+const mainModes = ['home', 'lesson', 'simulation', 'exercise', 'goal'];
 
 const manualIntro = `# Keys
 
@@ -98,9 +98,10 @@ function formatManual(): string {
   const sharedRows = [...new Set(allRows)]
     .filter((row) => countScreens(row) >= minScreensToShare)
     .sort((a, b) => countScreens(b) - countScreens(a));
-  const screenSections = [...keymaps.values()].flatMap(({ title, keys }) => {
+  const screenSections = mainModes.map((mode) => {
+    const { title, keys } = keymaps.get(mode)!;
     const ownRows = keys.map(formatRow).filter((row) => !sharedRows.includes(row));
-    return ownRows.length >= minKeysToList ? [formatSection(t(title), ownRows)] : [];
+    return formatSection(t(title), ownRows);
   });
   return [manualIntro, formatSection('On many screens', sharedRows), ...screenSections].join('\n');
 }
