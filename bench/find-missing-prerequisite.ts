@@ -21,8 +21,8 @@ const sandboxedGroups: readonly RowGroup[] = [
 export async function findMissingPrerequisite(rows: readonly RowGroup[]): Promise<string | null> {
   if (!existsSync(join(courseRoot, 'dist', 'course.js')))
     return 'a build, but dist/ is missing. Run npm run build.';
-  if (rows.includes('terminal') && !findOnPath('script'))
-    return 'the script command (from util-linux) for the terminal row. Install it, or select other rows with --rows.';
+  if ((rows.includes('terminal') || rows.includes('recap')) && !findOnPath('script'))
+    return 'the script command (from util-linux) for the terminal and recap rows. Install it, or select other rows with --rows.';
   const sandboxed = rows.filter((row) => sandboxedGroups.includes(row));
   if (sandboxed.length === 0) return null;
   const { strength, meaning } = await getSandboxReport();

@@ -18,6 +18,7 @@ import { benchList } from './list-rows.ts';
 import { timeRuns } from './measure.ts';
 import type { BenchOptions, RowGroup } from './options.ts';
 import { benchClassProject, benchProject } from './project-rows.ts';
+import { benchRecap } from './recap-rows.ts';
 import { reportWaitingFor } from './report-waiting-for.ts';
 import type { Row } from './row.ts';
 import { benchSaves } from './save-rows.ts';
@@ -54,6 +55,7 @@ const benchmarks: Record<RowGroup, Benchmark> = {
   saves: () => benchSaves(programWithoutTypeScript(), folder, catalog),
   list: () => benchList(installed.program, folder, catalog),
   terminal: () => benchTerminal(installed.program, folder, exercise, idle),
+  recap: () => benchRecap(installed.program, folder, catalog),
   cluster: benchCluster,
   writes: benchWrites,
   connections: benchConnections,

@@ -14,6 +14,7 @@ export const rowGroups = {
   saves: "the slowest save and its first failure vs. the median exercise's save",
   list: 'course list vs. an empty Node process',
   terminal: 'the terminal UI: first frame, key latency and idle CPU usage',
+  recap: "a launch that asks the day's question vs. one without any progress",
   cluster: 'the live cluster: startup, Pod startup and Pod list throughput',
   writes: "the apiserver's creates, applies and status writes vs. copying the object as JSON",
   connections: 'connections to a Service, alone and 200 at once, vs. a plain Node server',

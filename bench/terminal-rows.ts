@@ -12,7 +12,7 @@ import type { Row } from './row.ts';
 const columns = 120;
 const rows = 40;
 /** The terminal UI ends each frame with this sequence (end of synchronized output). */
-const frameEnd = '\u001b[?2026l';
+export const frameEnd = '\u001b[?2026l';
 /** Keys that move through the home screen, a lesson and the help. Each one changes the frame. */
 const keySequence = [
   ...repeatKeys('jk', 100),
@@ -87,7 +87,11 @@ async function bundleHello(folder: string): Promise<string> {
   return outfile;
 }
 
-async function runUntilShown(folder: string, args: string, expectedOutput: string): Promise<void> {
+export async function runUntilShown(
+  folder: string,
+  args: string,
+  expectedOutput: string,
+): Promise<void> {
   const terminal = openTerminal(folder, args);
   await terminal.waitForOutput(expectedOutput);
   terminal.kill();
