@@ -120,7 +120,7 @@ function saveSkips({ skips }: Move): Effect[] {
 
 /**
  * Opens the next step, and skips `from` if that was it. The summary of a component that was just
- * completed comes in between, but waits until after a checkpoint.
+ * completed comes in between, but waits until after a checkpoint that the exercise has offered.
  */
 export function goToNextStep<State>(
   state: State,
@@ -129,7 +129,8 @@ export function goToNextStep<State>(
 ): Outcome<State> {
   const move = moveOn(context.outline, context.progress, from);
   const { to } = move;
-  const summary = to?.kind !== 'checkpoint' && openCompletionSummary(state, context);
+  const offersCheckpoint = from?.kind === 'exercise' && checkpointNotice(from, context) !== null;
+  const summary = !offersCheckpoint && openCompletionSummary(state, context);
   return {
     ...(summary || { state, navigation: navigateToStep(to, context) }),
     effects: saveSkips(move),

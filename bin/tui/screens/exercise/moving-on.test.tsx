@@ -102,3 +102,16 @@ it('plays the finale with one exercise left, and again once that passes', async 
   app.ports.saveAndGrade({ ...passedRecord, exercise: id });
   expect(await app.lastFrame()).toContain('The core path is complete. Press ] to continue.');
 });
+
+it("shows the summary that it announced before another milestone's checkpoint", async () => {
+  const scheduler = catalog.filter(({ component }) => component === 'scheduler');
+  const [id, ...others] = scheduler.map(({ id }) => id).toReversed();
+  await open(id!, { progress: createPassedProgress(['start/warm-up', ...others], id!) });
+  app.ports.saveAndGrade({ ...passedRecord, exercise: id!, status: 'failed', points: 92 });
+  app.ports.saveAndGrade({ ...passedRecord, exercise: id! });
+  expect(await app.lastFrame()).toContain('is complete. Press ] for a summary.');
+  await app.pressSlowly(']');
+  expect(await app.lastFrame()).toMatch(/✓ .*scheduler is complete/i);
+  await app.pressSlowly('enter');
+  expect(front()).toMatchObject({ kind: 'checkpoint' });
+});
