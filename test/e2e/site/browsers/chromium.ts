@@ -58,6 +58,11 @@ export const chromium: BrowserType = {
     ];
     const remote = await BrowserConnection.start(binary, [...flags, 'about:blank'], folder);
     await remote.send('Browser.setDownloadBehavior', { behavior: 'allow', downloadPath: folder });
+    // The headless shell denies what a browser allows after a click.
+    await remote.send('Browser.setPermission', {
+      permission: { name: 'clipboard-write' },
+      setting: 'granted',
+    });
     const dialogs: DialogType[] = [];
     remote.on<{ type: DialogType }>('Page.javascriptDialogOpening', ({ type }, session) => {
       dialogs.push(type);
