@@ -28,7 +28,8 @@ export async function measureInChild(
   const env = { ...process.env, TMPDIR: folder };
   const child = fork(program, args, { env, detached: true });
   const kill = () => killProcessTree(child.pid!);
-  process.once('exit', kill);
+  // The child has to stop before its directory is removed.
+  process.prependOnceListener('exit', kill);
   let waitsFor = 'the process to start';
   let timeoutMessage: string | null = null;
   const timer = setTimeout(() => {
