@@ -1,8 +1,10 @@
 // Runs inside the node's namespace, where the test itself can't connect. With the path of
 // kube-proxy, starts it and an apiserver. Without, sends the requests on stdin to that apiserver.
-import { spawn } from 'node:child_process';
-import { copyFileSync, openSync } from 'node:fs';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { copyFileSync, openSync, readFileSync } from 'node:fs';
 import { json } from 'node:stream/consumers';
+import { setTimeout } from 'node:timers/promises';
 import { KubeApiserver } from '../../../oracle/kube-apiserver.ts';
 import { openKubeconfig } from '../../../oracle/real-server.ts';
 import { addresses } from '../network.ts';
@@ -38,8 +40,26 @@ async function start(binary: string): Promise<void> {
     '--conntrack-tcp-timeout-close-wait=0',
   ];
   const log = openSync('/run/kube-proxy.log', 'w');
-  spawn(binary, flags, { env: { PATH: process.env.PATH }, stdio: ['ignore', log, log] });
+  // kube-proxy's first sync doesn't wait for the Service range, and later ones may not add it.
+  for (;;) {
+    const env = { PATH: process.env.PATH };
+    const child = spawn(binary, flags, { env, stdio: ['ignore', log, log] });
+    while (!readClusterIPCheck()) {
+      if (child.exitCode !== null) throw new Error(readFileSync('/run/kube-proxy.log', 'utf8'));
+      await setTimeout(100);
+    }
+    if (readClusterIPCheck().includes('drop')) break;
+    child.kill('SIGKILL');
+    await once(child, 'exit');
+    spawnSync('nft', ['delete table ip kube-proxy']);
+  }
   console.log('open');
+}
+
+/** Returns the chain that drops packets to unallocated cluster IPs, or '' before the first sync. */
+function readClusterIPCheck(): string {
+  const command = 'list chain ip kube-proxy cluster-ips-check';
+  return spawnSync('nft', [command], { encoding: 'utf8' }).stdout;
 }
 
 async function send(requests: readonly ApiRequest[]): Promise<void> {
